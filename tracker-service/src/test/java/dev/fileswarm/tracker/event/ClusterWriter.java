@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.JsonNode;
@@ -79,7 +80,8 @@ final class ClusterWriter {
     private void acknowledged(String path, Object body, Set<Integer> good) {
         while (true) {
             int status = tried(path, body);
-            if (good.contains(status) || ended) return;
+            if (good.contains(status)) return;
+            if (Thread.interrupted()) throw new CancellationException(name() + " was not answered at " + path);
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }

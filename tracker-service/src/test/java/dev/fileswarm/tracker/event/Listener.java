@@ -1,7 +1,6 @@
 package dev.fileswarm.tracker.event;
 
 import dev.fileswarm.tracker.Await;
-import dev.fileswarm.tracker.Relay;
 import dev.fileswarm.tracker.TestPeer;
 import java.net.URI;
 import java.util.List;
@@ -25,8 +24,8 @@ final class Listener implements AutoCloseable {
         this.peer = peer;
     }
 
-    static Listener start(TestPeer peer, Relay balancer) {
-        Listener listener = new Listener(URI.create("http://127.0.0.1:" + balancer.port()), peer);
+    static Listener start(TestPeer peer, URI trackers) {
+        Listener listener = new Listener(trackers, peer);
         Thread.ofVirtual().name("listener").start(listener::listen);
         return listener;
     }

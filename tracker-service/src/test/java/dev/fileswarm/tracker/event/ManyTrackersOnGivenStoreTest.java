@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.GivenStore;
-import dev.fileswarm.tracker.Inboxes;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.Relay;
 import dev.fileswarm.tracker.RunningTracker;
@@ -19,14 +18,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyTrackersOnGivenStoreTest {
     private static final long SEED = Long.getLong("kill.seed", 20_261_120);
     private static final int KILLS = Integer.getInteger("kill.rounds", 2);
-    private static final int WRITERS = 3;
     private static final int MOST_ROUNDS_BEFORE_A_KILL = 12;
     private static final Duration OUTAGE = Duration.ofSeconds(10);
 
@@ -116,37 +109,15 @@ class ManyTrackersOnGivenStoreTest {
     @Timeout(1_800)
     void kills_of_any_tracker_and_an_outage_of_the_store_lose_nothing_and_nobody_seems_to_leave() throws Exception {
         Random random = new Random(SEED);
-        Api any = balanced();
-        TestPeer ann = TestPeer.registered(any, "ann");
-        Set<String> strange = ConcurrentHashMap.newKeySet();
-        List<ClusterWriter> writers = new ArrayList<>();
-        for (int i = 0; i < WRITERS; i++) writers.add(new ClusterWriter(any, "writer-" + i, "ann", strange));
-        AtomicReference<CountDownLatch> rounds = new AtomicReference<>(new CountDownLatch(0));
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                Listener listener = Listener.start(ann, balancer)) {
-            List<Future<?>> writing = new ArrayList<>();
-            for (ClusterWriter writer : writers)
-                writing.add(threads.submit(() -> writer.write(() -> rounds.get().countDown())));
-            try {
-                for (int kill = 0; kill < KILLS; kill++) {
-                    await(rounds, 1 + random.nextInt(MOST_ROUNDS_BEFORE_A_KILL));
-                    killAndStartAgain(random.nextInt(trackers.size()));
-                }
-                await(rounds, WRITERS);
-                takeTheStoreAway(any, ann);
-                await(rounds, 2 * WRITERS);
-            } finally {
-                writers.forEach(ClusterWriter::end);
+        try (ClusterTraffic traffic = new ClusterTraffic(URI.create("http://127.0.0.1:" + balancer.port()))) {
+            for (int kill = 0; kill < KILLS; kill++) {
+                traffic.awaitRounds(1 + random.nextInt(MOST_ROUNDS_BEFORE_A_KILL));
+                killAndStartAgain(random.nextInt(trackers.size()));
             }
-            for (Future<?> one : writing) one.get();
-            String place = "seed " + SEED;
-            assertThat(strange).as(place).isEmpty();
-            List<String> inbox = Inboxes.texts(any.as(ann.token()));
-            writers.forEach(writer -> writer.compare(inbox, any, place));
-            listener.awaitMessages(inbox);
-            assertThat(listener.left())
-                    .as("%s: who seemed to leave", place)
-                    .noneMatch(name -> name.startsWith("writer-"));
+            traffic.awaitRounds(ClusterTraffic.WRITERS);
+            takeTheStoreAway(traffic.receiver().api());
+            traffic.awaitRounds(2 * ClusterTraffic.WRITERS);
+            traffic.assertUnharmed("seed " + SEED);
         }
     }
 
@@ -159,28 +130,18 @@ class ManyTrackersOnGivenStoreTest {
     }
 
     /** As long as it is away, whoever needs it is told so, and when to come again. */
-    private void takeTheStoreAway(Api any, TestPeer ann) {
+    private void takeTheStoreAway(Api ann) {
         toStore.cut();
         long end = System.nanoTime() + OUTAGE.toNanos();
         int told = 0;
         while (System.nanoTime() < end) {
-            Api.Answer answer = any.as(ann.token()).get("/api/v1/messages").isProblem(503, "store-unavailable");
+            Api.Answer answer = ann.get("/api/v1/messages").isProblem(503, "store-unavailable");
             assertThat(Integer.parseInt(answer.header("Retry-After"))).isPositive();
             told++;
         }
         toStore.mend();
         assertThat(told).isPositive();
-        Await.until(
-                "the store is back",
-                () -> any.as(ann.token()).get("/api/v1/messages").status() == 200);
-    }
-
-    private static void await(AtomicReference<CountDownLatch> rounds, int count) throws InterruptedException {
-        CountDownLatch latch = new CountDownLatch(count);
-        rounds.set(latch);
-        assertThat(latch.await(2, TimeUnit.MINUTES))
-                .as("%d rounds of writes", count)
-                .isTrue();
+        Await.until("the store is back", () -> ann.get("/api/v1/messages").status() == 200);
     }
 
     private RunningTracker tracker(String name) {
@@ -189,12 +150,7 @@ class ManyTrackersOnGivenStoreTest {
                 "--mongodb",
                 store.uriAt("127.0.0.1:" + toStore.port()),
                 "--limits",
-                "sign-ins-per-address=1000000,messages-per-sender=1000000,requests-per-address=1000000,"
-                        + "body-bytes-per-address=1000000000");
-    }
-
-    private Api balanced() {
-        return new Api(URI.create("http://127.0.0.1:" + balancer.port()));
+                ClusterTraffic.LIMITS);
     }
 
     private static InetSocketAddress address(RunningTracker tracker) {

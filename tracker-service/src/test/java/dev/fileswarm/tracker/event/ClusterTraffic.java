@@ -1,0 +1,77 @@
+package dev.fileswarm.tracker.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.tracker.Api;
+import dev.fileswarm.tracker.Inboxes;
+import dev.fileswarm.tracker.TestPeer;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Peers that write all the time, and one that listens to them, while a test does harm to trackers or their store. */
+final class ClusterTraffic implements AutoCloseable {
+    static final int WRITERS = 3;
+
+    /** For a tracker's {@code --limits}: all of this comes from one address. */
+    static final String LIMITS = "sign-ins-per-address=1000000,messages-per-sender=1000000,"
+            + "requests-per-address=1000000,body-bytes-per-address=1000000000";
+
+    private final Api trackers;
+    private final TestPeer receiver;
+    private final Listener listener;
+    private final Set<String> strange = ConcurrentHashMap.newKeySet();
+    private final List<ClusterWriter> writers = new ArrayList<>();
+    private final List<Future<?>> writing = new ArrayList<>();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Semaphore rounds = new Semaphore(0);
+
+    ClusterTraffic(URI url) {
+        trackers = new Api(url);
+        receiver = TestPeer.registered(trackers, "ann");
+        for (int i = 0; i < WRITERS; i++)
+            writers.add(new ClusterWriter(trackers, "writer-" + i, receiver.name(), strange));
+        listener = Listener.start(receiver, url);
+        for (ClusterWriter writer : writers) writing.add(threads.submit(() -> writer.write(rounds::release)));
+    }
+
+    /** The one that all messages are for. */
+    TestPeer receiver() {
+        return receiver;
+    }
+
+    /** Waits until so many more rounds of writes were acknowledged. */
+    void awaitRounds(int count) throws InterruptedException {
+        rounds.drainPermits();
+        assertThat(rounds.tryAcquire(count, 2, TimeUnit.MINUTES))
+                .as("%d rounds of writes; strange answers: %s", count, strange)
+                .isTrue();
+    }
+
+    /** Ends the writing. All that was acknowledged is there and was heard of, no error was a fault, and nobody seemed to leave. */
+    void assertUnharmed(String place) throws InterruptedException, ExecutionException {
+        writers.forEach(ClusterWriter::end);
+        for (Future<?> one : writing) one.get();
+        assertThat(strange).as(place).isEmpty();
+        List<String> inbox = Inboxes.texts(receiver.api());
+        writers.forEach(writer -> writer.compare(inbox, trackers, place));
+        listener.awaitMessages(inbox);
+        assertThat(listener.left()).as("%s: who seemed to leave", place).noneMatch(name -> name.startsWith("writer-"));
+    }
+
+    @Override
+    public void close() {
+        writers.forEach(ClusterWriter::end);
+        listener.close();
+        threads.shutdownNow();
+        threads.close();
+    }
+}
