@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.store;
 
+import com.mongodb.ReadConcern;
 import com.mongodb.ReadPreference;
 import com.mongodb.WriteConcern;
 import java.util.concurrent.TimeUnit;
@@ -28,13 +29,15 @@ class StoreConfiguration {
     }
 
     /**
-     * What is acknowledged is durable, and seen by whoever asks next, which a secondary does not promise. Runs last: no URI
-     * weakens it.
+     * What is acknowledged is durable, and seen by whoever asks next, which a secondary does not promise. What is read is
+     * durable, too: a repeat finds its first try there and is acknowledged without a write, and what a primary alone has is rolled
+     * back when it is deposed. Runs last: no URI weakens it.
      */
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
     MongoClientSettingsBuilderCustomizer durableWrites() {
-        return settings ->
-                settings.writeConcern(WriteConcern.MAJORITY.withJournal(true)).readPreference(ReadPreference.primary());
+        return settings -> settings.writeConcern(WriteConcern.MAJORITY.withJournal(true))
+                .readConcern(ReadConcern.MAJORITY)
+                .readPreference(ReadPreference.primary());
     }
 }

@@ -1,0 +1,146 @@
+package dev.fileswarm.tracker;
+
+import com.mongodb.MongoException;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bson.Document;
+
+/** Three MongoDB servers as processes of their own, with MongoDB's usual times for elections, for tests that do them harm. */
+public final class ReplicaSet implements AutoCloseable {
+    /** Names the program {@code mongod}. */
+    public static final String VARIABLE = "FILESWARM_TEST_MONGOD";
+
+    private static final String NAME = "rs0";
+    private static final int SIZE = 3;
+
+    private final List<Member> members = new ArrayList<>();
+
+    /** Returns once one takes writes and the others follow it. */
+    public void start(Path folder) throws IOException {
+        for (int i = 0; i < SIZE; i++) {
+            members.add(new Member(Files.createDirectories(folder.resolve("member-" + i))));
+            members.getLast().start();
+        }
+        List<Document> hosts = IntStream.range(0, SIZE)
+                .mapToObj(i ->
+                        new Document("_id", i).append("host", members.get(i).host()))
+                .toList();
+        members.getFirst().run(new Document("replSetInitiate", new Document("_id", NAME).append("members", hosts)));
+        awaitWhole();
+    }
+
+    public String uri() {
+        return members.stream()
+                .map(Member::host)
+                .collect(Collectors.joining(",", "mongodb://", "/fileswarm?replicaSet=" + NAME));
+    }
+
+    public void awaitWhole() {
+        Await.until(
+                "one member takes writes and the others follow it",
+                () -> thatSay("isWritablePrimary").size() == 1 && secondaries().size() == SIZE - 1);
+    }
+
+    public Member primary() {
+        return thatSay("isWritablePrimary").getFirst();
+    }
+
+    public List<Member> secondaries() {
+        return thatSay("secondary");
+    }
+
+    private List<Member> thatSay(String role) {
+        return members.stream().filter(member -> member.says(role)).toList();
+    }
+
+    @Override
+    public void close() {
+        members.forEach(Member::close);
+    }
+
+    /** One server, which keeps its port and its data when it is started again. */
+    public static final class Member {
+        private final Path data;
+        private final int port;
+        private final MongoClient client;
+        private Process process;
+
+        private Member(Path data) throws IOException {
+            this.data = data;
+            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                this.port = free.getLocalPort();
+            }
+            this.client = MongoClients.create("mongodb://" + host() + "/?directConnection=true&timeoutMS=60000");
+        }
+
+        /** Returns once it answers. */
+        public void start() throws IOException {
+            process = new ProcessBuilder(
+                            System.getenv(VARIABLE),
+                            "--replSet=" + NAME,
+                            "--bind_ip=127.0.0.1",
+                            "--port=" + port,
+                            "--nounixsocket",
+                            "--dbpath=" + data,
+                            "--wiredTigerCacheSizeGB=0.25")
+                    .redirectErrorStream(true)
+                    .redirectOutput(data.resolve("log").toFile())
+                    .start();
+            run(new Document("ping", 1));
+        }
+
+        /** {@code kill -9}: its connections end at once. */
+        public void kill() {
+            process.destroyForcibly().onExit().join();
+        }
+
+        /** As when its machine loses power or its cable: connections stay, and nothing answers. */
+        public void freeze() throws IOException {
+            signal("STOP");
+        }
+
+        public void thaw() throws IOException {
+            signal("CONT");
+        }
+
+        /** How many documents it has there, whether or not any other member has them. */
+        public long count(String collection) {
+            return client.getDatabase("fileswarm").getCollection(collection).countDocuments();
+        }
+
+        private void signal(String name) throws IOException {
+            Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start();
+            if (kill.onExit().join().exitValue() != 0) throw new IOException("cannot signal " + host());
+        }
+
+        private boolean says(String role) {
+            try {
+                return run(new Document("hello", 1)).getBoolean(role, false);
+            } catch (MongoException e) {
+                return false; // it drops its connections when it rolls back
+            }
+        }
+
+        private Document run(Document command) {
+            return client.getDatabase("admin").runCommand(command);
+        }
+
+        private String host() {
+            return "127.0.0.1:" + port;
+        }
+
+        private void close() {
+            client.close();
+            if (process != null) kill();
+        }
+    }
+}
