@@ -8,11 +8,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Does several things at once. */
-final class InParallel {
+public final class InParallel {
     private InParallel() {}
 
     /** Returns what they come to, in their order; throws what one of them throws, after all have ended. */
-    static <T> List<T> run(List<? extends Callable<T>> tasks) throws Exception {
+    public static <T> List<T> run(List<? extends Callable<T>> tasks) throws Exception {
         try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
             List<T> results = new ArrayList<>();
             for (Future<T> one : pool.invokeAll(tasks)) results.add(one.get());

@@ -2,7 +2,10 @@ package dev.fileswarm.tracker.content;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import com.mongodb.client.model.Filters;
 import dev.fileswarm.tracker.store.OneAnswer;
+import dev.fileswarm.tracker.store.Plain;
+import dev.fileswarm.tracker.store.Upsert;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +35,7 @@ class ContentStore {
     }
 
     List<ContentDocument> findAll(Collection<String> ids) {
-        return mongo.find(Query.query(where("_id").in(ids)), ContentDocument.class);
+        return Plain.find(mongo, ContentDocument.class, Filters.in("_id", ids));
     }
 
     /** Those of the ids that are not listed. */
@@ -50,7 +53,10 @@ class ContentStore {
     }
 
     void touch(Collection<String> ids) {
-        if (ids.isEmpty()) return;
+        if (!ids.isEmpty()) Upsert.run(() -> upsertAll(ids));
+    }
+
+    private void upsertAll(Collection<String> ids) {
         BulkOperations all = mongo.bulkOps(BulkOperations.BulkMode.UNORDERED, ContentDocument.class);
         // All writers in the same order: two that wait for each other would cost one of them its answer.
         ids.stream()

@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bson.Document;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
@@ -49,14 +48,7 @@ class OfferStore implements StoreIndexes {
 
     /** Inserts those that are not there, and returns the ids of those that are. */
     Set<String> insertMissing(List<OfferDocument> offers) {
-        return BulkInsert.missing(
-                mongo, OFFERS, offers.stream().map(this::toDocument).toList());
-    }
-
-    private Document toDocument(OfferDocument offer) {
-        Document document = new Document();
-        mongo.getConverter().write(offer, document);
-        return document;
+        return BulkInsert.missingEntities(mongo, OFFERS, offers);
     }
 
     /** Takes over what an ended membership of the same name left behind; true for exactly one of several callers. */

@@ -2,14 +2,15 @@ package dev.fileswarm.tracker.event;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.StoreIndexes;
+import dev.fileswarm.tracker.store.Upsert;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import org.bson.Document;
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
@@ -68,11 +69,7 @@ class FeedStore implements StoreIndexes {
                         WEIGHT,
                         batch.events().stream().mapToInt(FeedEvent::weight).sum())
                 .append(EVENTS, batch.events().stream().map(FeedCodec::encode).toList());
-        try {
-            mongo.insert(document, FEED);
-        } catch (DuplicateKeyException e) {
-            // It was stored at an earlier try.
-        }
+        BulkInsert.missing(mongo, FEED, List.of(document)); // it may have been stored at an earlier try
     }
 
     /** Those of the ids under which there is a batch; each is a tracker's next. */
@@ -130,7 +127,7 @@ class FeedStore implements StoreIndexes {
     /** Before its first event, so that the others look for it. */
     void addWriter(String tracker, Instant now) {
         Update update = new Update().set(ALIVE_AT, Date.from(now)).setOnInsert(KEPT_FROM, 0L);
-        mongo.upsert(Query.query(where(ID).is(tracker)), update, WRITERS);
+        Upsert.run(() -> mongo.upsert(Query.query(where(ID).is(tracker)), update, WRITERS));
     }
 
     /** False when the others have forgotten this writer. */

@@ -44,17 +44,10 @@ class InboxStore implements StoreIndexes {
     /** Those that are there already stay as they are. */
     void insertMissing(List<MessageDocument> messages) {
         try {
-            BulkInsert.missing(
-                    mongo, MESSAGES, messages.stream().map(this::toDocument).toList());
+            BulkInsert.missingEntities(mongo, MESSAGES, messages);
         } finally {
             messages.forEach(message -> memory.changed(PeerName.of(message.receiver())));
         }
-    }
-
-    private Document toDocument(MessageDocument message) {
-        Document document = new Document();
-        mongo.getConverter().write(message, document);
-        return document;
     }
 
     /** Oldest first; {@code after} may be null. */

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.message;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.tracker.store.Upsert;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
@@ -37,7 +38,7 @@ class SenderOrder {
         Document known = mongo.findOne(its, Document.class, SENDERS);
         long last = known == null ? 0 : known.get(LAST, Number.class).longValue();
         long stamp = Math.max(clock.millis(), last + 1);
-        mongo.upsert(its, new Update().max(LAST, stamp), SENDERS);
+        Upsert.run(() -> mongo.upsert(its, new Update().max(LAST, stamp), SENDERS));
         return start(stamp) + "-%010x".formatted(RANDOM.nextLong() >>> (Long.SIZE - TAIL_BITS));
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.message;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +38,7 @@ class SentStore implements StoreIndexes {
     /** The document that is there then: this one, or that of whoever came first. */
     SentDocument insertOrFind(SentDocument sent) {
         try {
-            return mongo.insert(sent);
+            return BulkInsert.one(mongo, sent);
         } catch (DuplicateKeyException e) {
             return find(sent.id()).orElse(sent);
         }

@@ -1,8 +1,9 @@
 package dev.fileswarm.tracker.peer;
 
 import java.time.Instant;
-import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
+import org.springframework.data.mongodb.core.mapping.FieldType;
+import org.springframework.data.mongodb.core.mapping.MongoId;
 
 /**
  * A name that may not take part; it outlives the registration.
@@ -10,4 +11,4 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param key the key the name had, which is banned with it; null when it had none
  */
 @Document("bans")
-record BanDocument(@Id String id, byte[] key, Instant bannedAt) {}
+record BanDocument(@MongoId(FieldType.STRING) String id, byte[] key, Instant bannedAt) {}

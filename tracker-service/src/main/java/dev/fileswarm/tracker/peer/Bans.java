@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.StoreIndexes;
+import dev.fileswarm.tracker.store.Upsert;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.data.domain.Sort;
@@ -60,7 +61,7 @@ class Bans implements StoreIndexes {
         Update ban = new Update().set("bannedAt", clock.instant());
         // A ban that is repeated after the name was removed still is one of its key.
         if (key != null) ban.set("key", key);
-        mongo.upsert(Query.query(where("_id").is(name.key())), ban, BanDocument.class);
+        Upsert.run(() -> mongo.upsert(Query.query(where("_id").is(name.key())), ban, BanDocument.class));
         tokens.endAll(name);
         presence.tell(new PeerEvent.SignedOut(name, null));
         presence.end(name);

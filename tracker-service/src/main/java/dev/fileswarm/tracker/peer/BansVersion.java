@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.peer;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.tracker.store.Upsert;
 import org.bson.Document;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.query.Query;
@@ -28,7 +29,7 @@ class BansVersion {
     }
 
     void change() {
-        mongo.upsert(THE_ONE, new Update().inc(VERSION, 1L), COLLECTION);
+        Upsert.run(() -> mongo.upsert(THE_ONE, new Update().inc(VERSION, 1L), COLLECTION));
         look();
     }
 

@@ -4,6 +4,7 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.client.model.Filters;
 import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.util.Collection;
@@ -45,7 +46,7 @@ class BlockStore implements StoreIndexes {
 
     /** Throws {@link org.springframework.dao.DuplicateKeyException} when the name is blocked already. */
     void insert(BlockDocument block) {
-        mongo.insert(block);
+        BulkInsert.one(mongo, block);
         memory.changed(PeerName.of(block.blocked()));
     }
 

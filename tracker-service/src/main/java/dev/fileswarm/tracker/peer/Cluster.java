@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.tracker.store.BulkInsert;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.MessageDigest;
@@ -55,14 +56,16 @@ public class Cluster {
         if (found != null) return found;
         KeyPair keys = Ed25519.generate();
         try {
-            return mongo.insert(new ClusterDocument(
-                    ClusterDocument.ID,
-                    Text.of(Text.random(ID_BYTES)),
-                    keys.getPrivate().getEncoded(),
-                    Ed25519.raw(keys.getPublic()),
-                    Text.random(SECRET_BYTES),
-                    JoinSecret.random(),
-                    clock.instant()));
+            return BulkInsert.one(
+                    mongo,
+                    new ClusterDocument(
+                            ClusterDocument.ID,
+                            Text.of(Text.random(ID_BYTES)),
+                            keys.getPrivate().getEncoded(),
+                            Ed25519.raw(keys.getPublic()),
+                            Text.random(SECRET_BYTES),
+                            JoinSecret.random(),
+                            clock.instant()));
         } catch (DuplicateKeyException e) {
             // Another tracker was first: its identity is the cluster's.
             return mongo.findById(ClusterDocument.ID, ClusterDocument.class);

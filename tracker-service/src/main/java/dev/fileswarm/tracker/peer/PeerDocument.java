@@ -5,14 +5,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 import org.springframework.data.mongodb.core.mapping.Field;
+import org.springframework.data.mongodb.core.mapping.FieldType;
+import org.springframework.data.mongodb.core.mapping.MongoId;
 
 /**
  * A registered name.
  *
- * @param id the name in lower case
+ * @param id the name in lower case; text even where it looks like an ObjectId
  * @param key null for a name without one
  * @param online what was last told to others; whether a peer is online is judged by its lease alone
  * @param ipv4Host where its last request over IPv4 came from
@@ -24,7 +25,7 @@ import org.springframework.data.mongodb.core.mapping.Field;
  */
 @Document("peers")
 record PeerDocument(
-        @Id String id,
+        @MongoId(FieldType.STRING) String id,
         String name,
         byte[] key,
         Instant registeredAt,

@@ -4,11 +4,11 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.client.model.Filters;
 import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,12 +29,6 @@ import org.springframework.stereotype.Repository;
 /** Reads and changes peer documents; every change is one document's, and says what it expects to find. */
 @Repository
 class PeerStore implements StoreIndexes {
-    /**
-     * A lease that lasts that much longer need not be renewed or looked at at once. Whoever sends a heartbeat every ten
-     * seconds has almost twenty left of thirty.
-     */
-    static final Duration LONG_ENOUGH = Duration.ofSeconds(15);
-
     private final MongoOperations mongo;
     private final PeerMemory memory;
     private final Remembered<PeerName, Optional<PeerDocument>> peers;
@@ -45,7 +39,7 @@ class PeerStore implements StoreIndexes {
         // Whose lease is about to end, or has, may come back at any moment, at any tracker.
         this.peers = memory.remember(
                 (name, peer) -> name,
-                peer -> peer.filter(present -> present.hasLease(clock.instant().plus(LONG_ENOUGH)))
+                peer -> peer.filter(present -> present.hasLease(clock.instant().plus(PeerMemory.BELIEVED)))
                         .isPresent(),
                 this::findEach);
     }
@@ -98,7 +92,9 @@ class PeerStore implements StoreIndexes {
             all.add(where("lastSeenAt").gte(filter.seenSince()));
             all.add(where("_id").nin(filter.hiddenBefore(filter.seenSince())));
         }
-        Query query = Query.query(new Criteria().andOperator(all));
+        // While few are online MongoDB finds the index of leases best, and stays with it when all are: it then sorts
+        // them for each page.
+        Query query = Query.query(new Criteria().andOperator(all)).withHint("_id_");
         return mongo.find(OneAnswer.of(count, query.with(Sort.by("_id"))), PeerDocument.class);
     }
 
@@ -118,7 +114,7 @@ class PeerStore implements StoreIndexes {
 
     /** Throws {@link org.springframework.dao.DuplicateKeyException} when the name is taken. */
     void insert(PeerDocument peer) {
-        mongo.insert(peer);
+        BulkInsert.one(mongo, peer);
     }
 
     /** Only while the name still has that key: it may have been removed and taken by somebody else meanwhile. */

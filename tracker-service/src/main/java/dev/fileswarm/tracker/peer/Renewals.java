@@ -3,10 +3,12 @@ package dev.fileswarm.tracker.peer;
 import com.mongodb.client.model.BulkWriteOptions;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.UpdateOneModel;
+import com.mongodb.client.model.Updates;
 import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.Together;
 import jakarta.annotation.PreDestroy;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,8 +42,11 @@ class Renewals {
     private static final int AT_ONCE = 1;
     private static final int MOST = 200;
 
-    /** An agent gives a tracker three seconds before it announces again what a heartbeat does not tell to be stored. */
-    private static final long WRITTEN_EVERY_MILLIS = 1_500;
+    /**
+     * A lease that lasts that much longer need not be renewed at once. Whoever sends a heartbeat every ten seconds has almost
+     * twenty left of thirty.
+     */
+    private static final Duration LONG_ENOUGH = Duration.ofSeconds(15);
 
     private static final String EPOCH = PeerDocument.ANNOUNCED_EPOCH;
     private static final String SEQUENCE = PeerDocument.ANNOUNCED_SEQUENCE;
@@ -50,7 +55,7 @@ class Renewals {
     private final MongoOperations mongo;
     private final PeerMemory memory;
     private final Clock clock;
-    private final Together<Renewal, Optional<PeerDocument>> renewals = new Together<>(AT_ONCE, MOST, this::renewAll);
+    private final Together<Write, Optional<PeerDocument>> renewals = new Together<>(AT_ONCE, MOST, this::renewAll);
     private final NotedRenewals noted = new NotedRenewals();
 
     Renewals(PeerStore peers, MongoOperations mongo, PeerMemory memory, Clock clock) {
@@ -64,26 +69,29 @@ class Renewals {
      * @param peer as it was when it was heard of
      * @param announced null where nothing was announced
      */
-    private record Renewal(PeerDocument peer, CallerHost host, Announced announced) {}
+    private record Renewal(PeerDocument peer, CallerHost host, Announced announced) implements Write {}
 
-    /** Asks for all that is noted to be written down: in its turn, as two writes for the same peers could wait for each other. */
-    private static final Renewal ALL_NOTED = new Renewal(null, null, null);
+    /** What was noted, by the peer's id. */
+    private record Delayed(Map<String, NotedRenewals.Noted> some) implements Write {}
+
+    /** Both kinds take turns, as two writes for the same peers could wait for each other. */
+    private sealed interface Write {}
 
     /** Writes that go together come in the order of the ids, so that no two trackers' wait for each other. */
     private record Change(String id, UpdateOneModel<Document> model) {
-        static Change of(String id, Document set) {
-            return new Change(id, new UpdateOneModel<>(present(Filters.eq("_id", id)), new Document("$set", set)));
+        static Change of(String id, Bson update) {
+            return new Change(id, new UpdateOneModel<>(present(Filters.eq("_id", id)), update));
         }
 
-        static Change of(String id, Bson also, Document set) {
+        static Change of(String id, Bson also, Bson update) {
             Bson which = Filters.and(Filters.eq("_id", id), also);
-            return new Change(id, new UpdateOneModel<>(present(which), new Document("$set", set)));
+            return new Change(id, new UpdateOneModel<>(present(which), update));
         }
     }
 
     /**
      * Renews a lease, and moves the newest announcement forward, never back. Where the lease lasts for long enough, it is written
-     * down within a moment, with all others that are heard of until then, and what is returned is what the document will be.
+     * down within a moment, with others, and what is returned is what the document will be.
      *
      * @param peer as it was when its request came
      * @param announced null where nothing was announced
@@ -94,7 +102,7 @@ class Renewals {
         // One that is repeated would find itself written down, and the lease with it.
         boolean isNew = announced != null && announced.isNewerThan(peer.announced(noted.newest(peer)));
         boolean canWait = peer.online()
-                && peer.hasLease(now.plus(PeerStore.LONG_ENOUGH))
+                && peer.hasLease(now.plus(LONG_ENOUGH))
                 && host.text().equals(peer.hostOf(host))
                 && noted.add(peer, isNew ? announced : null, now);
         return canWait
@@ -102,14 +110,17 @@ class Renewals {
                 : renewals.ask(new Renewal(peer, host, announced));
     }
 
-    @PreDestroy
-    @Scheduled(fixedDelay = WRITTEN_EVERY_MILLIS)
-    void writeNoted() {
-        renewals.ask(ALL_NOTED);
+    @Scheduled(fixedRate = NotedRenewals.TURN_MILLIS)
+    void writeDue() {
+        renewals.ask(new Delayed(noted.nextTurn()));
     }
 
-    private void writeAllNoted() {
-        Map<String, NotedRenewals.Noted> some = noted.all();
+    @PreDestroy
+    void writeNoted() {
+        renewals.ask(new Delayed(noted.all()));
+    }
+
+    private void writeDelayed(Map<String, NotedRenewals.Noted> some) {
         try {
             writeInOrder(some.values().stream().map(Renewals::change).toList());
             noted.written(some);
@@ -140,18 +151,22 @@ class Renewals {
         }
     }
 
-    private List<Optional<PeerDocument>> renewAll(List<Renewal> some) {
-        if (some.contains(ALL_NOTED)) writeAllNoted();
-        List<Renewal> ofPeers =
-                some.stream().filter(renewal -> renewal != ALL_NOTED).toList();
+    private List<Optional<PeerDocument>> renewAll(List<Write> some) {
+        List<Renewal> ofPeers = new ArrayList<>();
+        for (Write write : some) {
+            switch (write) {
+                case Delayed delayed -> writeDelayed(delayed.some());
+                case Renewal renewal -> ofPeers.add(renewal);
+            }
+        }
         write(ofPeers);
         // Read after the write: whoever was told to be offline in between is seen to be.
         Map<PeerName, PeerDocument> after = byName(
                 ofPeers.stream().map(renewal -> renewal.peer().peerName()).collect(Collectors.toSet()));
         return some.stream()
-                .map(renewal -> renewal == ALL_NOTED
-                        ? Optional.<PeerDocument>empty()
-                        : Optional.ofNullable(after.get(renewal.peer().peerName())))
+                .map(write -> write instanceof Renewal renewal
+                        ? Optional.ofNullable(after.get(renewal.peer().peerName()))
+                        : Optional.<PeerDocument>empty())
                 .map(peer -> peer.filter(present -> present.leavingSince() == null))
                 .toList();
     }
@@ -161,7 +176,6 @@ class Renewals {
         Map<String, Announced> announced = new LinkedHashMap<>();
         Set<String> asBefore = new HashSet<>();
         List<Change> ones = new ArrayList<>();
-        List<PeerName> moved = new ArrayList<>();
         for (Renewal renewal : some) {
             PeerDocument peer = renewal.peer();
             Stream.of(renewal.announced(), noted.newest(peer))
@@ -169,11 +183,9 @@ class Renewals {
                     .forEach(one -> announced.merge(peer.id(), one, Announced::newer));
             if (renewal.host().text().equals(peer.hostOf(renewal.host()))) asBefore.add(peer.id());
             else {
-                moved.add(peer.peerName());
                 // Seldom, so it may be a write of its own.
-                Document lease =
-                        lease(now).append(renewal.host().field(), renewal.host().text());
-                ones.add(Change.of(peer.id(), lease));
+                Bson host = Updates.set(renewal.host().field(), renewal.host().text());
+                ones.add(Change.of(peer.id(), Updates.combine(lease(now), host)));
             }
         }
         announced.forEach((id, newest) -> {
@@ -183,7 +195,7 @@ class Renewals {
         // One by one, although all are alike: one change of many would go through them in an order of the store's own.
         asBefore.forEach(id -> ones.add(Change.of(id, lease(now))));
         writeInOrder(ones);
-        moved.forEach(memory::changed);
+        some.forEach(renewal -> memory.changed(renewal.peer().peerName()));
     }
 
     private static Bson present(Bson which) {
@@ -198,12 +210,14 @@ class Renewals {
                 Filters.and(Filters.eq(EPOCH, newest.epoch()), Filters.lt(SEQUENCE, newest.sequence())));
     }
 
-    private static Document announced(Instant now, Announced newest) {
-        return lease(now).append(EPOCH, newest.epoch()).append(SEQUENCE, newest.sequence());
+    private static Bson announced(Instant now, Announced newest) {
+        return Updates.combine(
+                lease(now), Updates.set(EPOCH, newest.epoch()), Updates.set(SEQUENCE, newest.sequence()));
     }
 
-    private static Document lease(Instant now) {
-        return new Document("lastSeenAt", now).append("leaseUntil", now.plus(Presence.LEASE));
+    /** Never back: what was noted before an outage of the store is written after what was heard since. */
+    private static Bson lease(Instant now) {
+        return Updates.combine(Updates.max("lastSeenAt", now), Updates.max("leaseUntil", now.plus(Presence.LEASE)));
     }
 
     private Map<PeerName, PeerDocument> byName(Set<PeerName> names) {

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.peer;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.tracker.store.Upsert;
 import jakarta.annotation.PreDestroy;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bson.Document;
@@ -47,7 +48,7 @@ public class TableVersion {
     void write() {
         boolean write = changed.getAndSet(false);
         try {
-            if (write) mongo.upsert(THE_ONE, new Update().inc(VERSION, 1L), COLLECTION);
+            if (write) Upsert.run(() -> mongo.upsert(THE_ONE, new Update().inc(VERSION, 1L), COLLECTION));
             Document table = mongo.findOne(THE_ONE, Document.class, COLLECTION);
             if (table != null) current = table.get(VERSION, Number.class).longValue();
         } catch (RuntimeException e) {

@@ -7,13 +7,40 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.bson.Document;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.data.mongodb.core.MongoOperations;
 
-/** Inserts many documents at once, whose ids say the same wherever they are made. */
+/** Inserts documents whose ids say the same wherever they are made, and tells which were there. */
 public final class BulkInsert {
     private static final int DUPLICATE_KEY = 11_000;
 
     private BulkInsert() {}
+
+    /**
+     * Inserts one entity. Unlike the driver's own way for one, which tells of a duplicate and keeps quiet about too few servers having
+     * it, so that a caller would rely on what may be rolled back, and not find it.
+     *
+     * @throws DuplicateKeyException if one with its id is there, durably
+     */
+    public static <T> T one(MongoOperations mongo, T entity) {
+        String collection = mongo.getCollectionName(entity.getClass());
+        if (missingEntities(mongo, collection, List.of(entity)).isEmpty()) return entity;
+        throw new DuplicateKeyException("its id is taken in " + collection);
+    }
+
+    /** {@link #missing} for what Spring Data maps. */
+    public static Set<String> missingEntities(MongoOperations mongo, String collection, List<?> entities) {
+        return missing(
+                mongo,
+                collection,
+                entities.stream().map(entity -> toDocument(mongo, entity)).toList());
+    }
+
+    private static Document toDocument(MongoOperations mongo, Object entity) {
+        Document document = new Document();
+        mongo.getConverter().write(entity, document);
+        return document;
+    }
 
     /** Inserts those that are not there, and returns the ids of those that are: they stay as they are. */
     public static Set<String> missing(MongoOperations mongo, String collection, List<Document> documents) {

@@ -13,9 +13,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.mapping.Document;
+import org.springframework.data.mongodb.core.mapping.FieldType;
+import org.springframework.data.mongodb.core.mapping.MongoId;
 import org.springframework.data.mongodb.core.query.Criteria;
 import org.springframework.data.mongodb.core.query.Query;
 import org.springframework.data.mongodb.core.query.Update;
@@ -35,7 +36,7 @@ class FullAnnouncements {
 
     /** @param id the peer's name in lower case */
     @Document("announcers")
-    record Mark(@Id String id, String member, long epoch) {}
+    record Mark(@MongoId(FieldType.STRING) String id, String member, long epoch) {}
 
     /** Those of the stamps after which a later epoch was announced in full. */
     Set<Stamp> over(Collection<Stamp> stamps) {

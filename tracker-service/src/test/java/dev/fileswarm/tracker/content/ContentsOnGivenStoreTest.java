@@ -1,7 +1,16 @@
 package dev.fileswarm.tracker.content;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.tracker.InParallel;
 import dev.fileswarm.tracker.OnGivenStore;
+import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestTracker;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The same on a MongoDB, or whatever speaks like one. */
 @OnGivenStore
@@ -9,5 +18,17 @@ class ContentsOnGivenStoreTest extends ContentsTest {
     @Override
     TestTracker tracker() {
         return TestTracker.sharedOnGivenStore();
+    }
+
+    @Test
+    void many_may_be_the_first_to_use_the_same_contents() throws Exception {
+        ContentStore store = tracker().bean(ContentStore.class);
+        for (int round = 0; round < 3; round++) {
+            List<String> ids =
+                    Stream.generate(() -> TestContents.fresh(9)).limit(500).toList();
+            InParallel.run(Collections.nCopies(6, Executors.callable(() -> store.touch(ids))));
+            assertThat(store.missing(ids)).isEmpty();
+            store.removeUntouched(store.findAll(ids));
+        }
     }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.bson.types.ObjectId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,25 @@ class PeersTest {
         assertThat(seen.path("key").asString()).isEqualTo(ann.key());
         assertThat(seen.path("addresses").toString())
                 .isEqualTo("[{\"host\":\"127.0.0.1\",\"tcpPort\":42000,\"udpPort\":42001}]");
+    }
+
+    /** Spring Data takes such an id for one of MongoDB's own, unless it is told otherwise. */
+    @Test
+    void a_name_of_24_hex_digits_is_a_name_like_any_other() {
+        String name = new ObjectId().toHexString();
+        TestPeer peer = TestPeer.registered(api(), name);
+        peer.api().post("/api/v1/peers/" + name + "/heartbeat", null).is(200);
+        peer.api()
+                .post("/api/v1/messages", body("to", newPeer().name(), "text", "hello"))
+                .is(201);
+        assertThat(api().get("/api/v1/peers/" + name).is(200).text("name")).isEqualTo(name);
+
+        Api operator = api().as(tracker().operatorToken());
+        operator.put("/api/v1/bans/" + name).is(204);
+        assertThat(operator.get("/api/v1/bans?limit=1000").is(200).response().body())
+                .contains(name);
+        operator.delete("/api/v1/bans/" + name).is(204);
+        peer.signIn(42_000, 42_001).is(201);
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +70,25 @@ class RenewalsTest {
             PeerDocument now = own.bean(PeerStore.class).find(name).orElseThrow();
             assertThat(now.hasLease(own.clock().instant().plusSeconds(29))).isTrue();
             assertThat(now.sequence()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void what_is_written_down_late_does_not_shorten_a_lease_that_was_renewed_since() {
+        try (TestTracker own = TestTracker.start(Map.of())) {
+            TestPeer.registered(own.api(), ann.name());
+            Peers others = own.bean(Peers.class);
+            others.heartbeat(name, HOST, session);
+            own.clock().advance(Duration.ofSeconds(20));
+            others.heartbeat(name, HOST, session);
+            Instant renewed =
+                    own.bean(PeerStore.class).recall(name).orElseThrow().leaseUntil();
+
+            own.bean(Renewals.class).writeNoted();
+
+            assertThat(own.bean(PeerStore.class).find(name).orElseThrow().leaseUntil())
+                    .isAfter(own.clock().instant().plusSeconds(20))
+                    .isEqualTo(renewed);
         }
     }
 

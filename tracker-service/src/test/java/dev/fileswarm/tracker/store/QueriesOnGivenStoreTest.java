@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bson.BsonDocument;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.data.mongodb.core.MongoTemplate;
 
 /** The same on a MongoDB, or whatever speaks like one; and in which order an engine finds what is many. */
 @OnGivenStore
@@ -75,6 +77,27 @@ class QueriesOnGivenStoreTest extends QueriesTest {
                 }
                 assertThat(plan.isInOrder()).as("%s", plan).isTrue();
             }
+        }
+    }
+
+    @Test
+    void a_page_of_peers_online_is_read_in_order_also_when_the_plan_is_made_while_nobody_is() {
+        try (TestTracker tracker = start()) {
+            TestPeer.registered(tracker.api(), "ann")
+                    .api()
+                    .delete("/api/v1/sessions/current")
+                    .is(204);
+            tracker.api().get("/api/v1/peers?online=true").is(200);
+            MongoDatabase database = tracker.bean(MongoTemplate.class).getDb();
+            List<BsonDocument> pages = tracker.bean(SeenQueries.class).all().stream()
+                    .filter(query -> SeenQueries.shape(query).startsWith("find peers") && query.containsKey("sort"))
+                    .toList();
+            CopiedDocuments.fill(database);
+
+            assertThat(pages)
+                    .extracting(page -> plan(database, page))
+                    .singleElement()
+                    .matches(Plan::isInOrder);
         }
     }
 

@@ -45,7 +45,7 @@ final class SeenQueries implements CommandListener {
 
     private static List<BsonDocument> queries(String name, BsonDocument command) {
         return switch (name) {
-            case "find" -> List.of(only(command, "find", "filter", "sort", "limit", "projection"));
+            case "find" -> List.of(only(command, "find", "filter", "sort", "limit", "projection", "hint"));
             case "count" -> List.of(only(command, "count", "query", "limit"));
             case "aggregate" -> List.of(only(command, "aggregate", "pipeline", "cursor"));
             case "distinct" -> List.of(find(command.get("distinct"), command.get("query")));
