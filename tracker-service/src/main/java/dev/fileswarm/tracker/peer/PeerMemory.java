@@ -28,7 +28,7 @@ public class PeerMemory {
     static final Duration BELIEVED = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerMemory.class);
-    private static final long REFRESHED_EVERY_MILLIS = 1_000;
+    private static final long REFRESHED_EVERY_MILLIS = 500;
 
     private final List<Remembered<?, ?>> all = new CopyOnWriteArrayList<>();
 
@@ -81,7 +81,7 @@ public class PeerMemory {
         return nanoTime.getAsLong();
     }
 
-    /** One question for many who are asked about all the time, before their requests have to wait for it. */
+    /** One question for many who were asked about of late, before their requests have to wait for it. */
     @Scheduled(fixedDelay = REFRESHED_EVERY_MILLIS)
     void refresh() {
         try {

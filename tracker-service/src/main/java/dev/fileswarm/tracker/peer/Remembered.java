@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Gatherers;
 
 /**
  * One kind of question about peers, with the answers that {@link PeerMemory} says still count.
@@ -21,11 +23,19 @@ import java.util.function.Predicate;
  */
 public final class Remembered<K, V> {
     private static final int MOST = 100_000;
-    private static final int AT_A_TIME = 500;
+    /** As many as come with the store's first answer. */
+    private static final int AT_A_TIME = 100;
+
     private static final int MOST_TOGETHER = 200;
 
-    /** What is older, and was given again since, is asked about before it is too old. */
-    private static final long OLD_NANOS = PeerMemory.BELIEVED.toNanos() / 2;
+    /** What is older is asked about again, a turn or two of {@link #refresh} before it counts no more. */
+    private static final long OLD_NANOS = PeerMemory.BELIEVED.minusMillis(1_500).toNanos();
+
+    /**
+     * For how long after it was wanted an answer is kept fresh. Whoever is here comes again within that time, and being one of
+     * a hundred in three questions costs a fraction of one question alone.
+     */
+    private static final long WANTED_NANOS = Presence.LEASE.toNanos();
 
     private final PeerMemory memory;
     private final BiFunction<K, V, PeerName> about;
@@ -53,12 +63,13 @@ public final class Remembered<K, V> {
         final V value;
         final String about;
         final long askedNanos;
-        volatile boolean givenAgain;
+        volatile long wantedNanos;
 
-        Answer(V value, String about, long askedNanos) {
+        Answer(V value, String about, long askedNanos, long wantedNanos) {
             this.value = value;
             this.about = about;
             this.askedNanos = askedNanos;
+            this.wantedNanos = wantedNanos;
         }
     }
 
@@ -66,7 +77,7 @@ public final class Remembered<K, V> {
     public V ask(K key) {
         long askedNanos = memory.now();
         V value = together.ask(key);
-        keep(key, value, askedNanos);
+        keep(key, value, askedNanos, askedNanos);
         return value;
     }
 
@@ -85,7 +96,7 @@ public final class Remembered<K, V> {
             if (known == null) unknown.add(key);
             else found.put(key, known.value);
         }
-        found.putAll(askAll(unknown));
+        found.putAll(askAll(unknown, key -> memory.now()));
         return found;
     }
 
@@ -93,35 +104,36 @@ public final class Remembered<K, V> {
         Answer<V> known = answers.getIfPresent(key);
         if (known == null || !memory.isCurrent(known.about, known.askedNanos) || !lasting.test(known.value))
             return null;
-        if (!known.givenAgain) known.givenAgain = true;
+        known.wantedNanos = memory.now();
         return known;
     }
 
-    private Map<K, V> askAll(List<K> keys) {
+    private Map<K, V> askAll(List<K> keys, ToLongFunction<K> wantedNanos) {
         if (keys.isEmpty()) return Map.of();
         long askedNanos = memory.now();
         List<V> values = question.apply(keys);
         Map<K, V> found = new HashMap<>();
         for (int i = 0; i < keys.size(); i++) {
-            keep(keys.get(i), values.get(i), askedNanos);
+            keep(keys.get(i), values.get(i), askedNanos, wantedNanos.applyAsLong(keys.get(i)));
             found.put(keys.get(i), values.get(i));
         }
         return found;
     }
 
-    private void keep(K key, V value, long askedNanos) {
+    private void keep(K key, V value, long askedNanos, long wantedNanos) {
         if (lasting.test(value))
-            answers.put(key, new Answer<>(value, about.apply(key, value).key(), askedNanos));
+            answers.put(key, new Answer<>(value, about.apply(key, value).key(), askedNanos, wantedNanos));
         else answers.invalidate(key);
     }
 
     void refresh() {
         long now = memory.now();
-        List<K> old = new ArrayList<>();
+        Map<K, Answer<V>> old = new HashMap<>();
         answers.asMap().forEach((key, answer) -> {
-            if (answer.givenAgain && now - answer.askedNanos > OLD_NANOS) old.add(key);
+            if (now - answer.askedNanos > OLD_NANOS && now - answer.wantedNanos < WANTED_NANOS) old.put(key, answer);
         });
-        for (int from = 0; from < old.size(); from += AT_A_TIME)
-            askAll(old.subList(from, Math.min(old.size(), from + AT_A_TIME)));
+        old.keySet().stream()
+                .gather(Gatherers.windowFixed(AT_A_TIME))
+                .forEach(some -> askAll(some, key -> old.get(key).wantedNanos));
     }
 }

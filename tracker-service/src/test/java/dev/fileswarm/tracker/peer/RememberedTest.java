@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.shared.PeerName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -82,16 +83,33 @@ class RememberedTest {
     }
 
     @Test
-    void who_is_asked_about_again_and_again_is_looked_up_before_anybody_has_to_wait_for_it() {
-        remembered.recall(ANN);
+    void who_comes_with_each_heartbeat_is_looked_up_in_between_together_with_others_and_never_waits() {
         remembered.recall(ANN);
         remembered.recall(BEN);
-        nanos.addAndGet(PeerMemory.BELIEVED.toNanos() / 2 + 1);
-        store.put(ANN, "two");
-        memory.refresh();
-        assertThat(asked).containsExactly(List.of(ANN), List.of(BEN), List.of(ANN));
-        assertThat(remembered.recall(ANN)).isEqualTo("two");
-        assertThat(asked).hasSize(3);
+        asked.clear();
+        for (int beat = 0; beat < 6; beat++) {
+            store.put(ANN, "beat " + beat);
+            refreshFor(Duration.ofSeconds(10));
+            assertThat(remembered.recall(ANN)).isEqualTo("beat " + beat);
+            assertThat(remembered.recall(BEN)).isEqualTo("one");
+        }
+        assertThat(asked).hasSize(15).allMatch(names -> names.size() == 2);
+    }
+
+    @Test
+    void who_has_not_come_for_a_lease_is_looked_up_no_more() {
+        remembered.recall(ANN);
+        refreshFor(Presence.LEASE);
+        asked.clear();
+        refreshFor(Presence.LEASE);
+        assertThat(asked).isEmpty();
+    }
+
+    private void refreshFor(Duration time) {
+        for (int second = 0; second < time.toSeconds(); second++) {
+            nanos.addAndGet(1_000_000_000);
+            memory.refresh();
+        }
     }
 
     @Test
