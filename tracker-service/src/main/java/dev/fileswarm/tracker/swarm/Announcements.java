@@ -123,7 +123,7 @@ class Announcements {
                             : takeIn(request, batch));
         // What is new is there before what it takes the place of goes, so nobody ever sees neither.
         holdings.insertAll(batch.added());
-        holdings.removeIds(batch.superseded());
+        holdings.removeSuperseded(batch.superseded());
         contents.used(union(stored, AnnouncementBatch.Changes::held), union(stored, AnnouncementBatch.Changes::anew));
         for (int i = 0; i < requests.size(); i++)
             if (stored.get(i).isStored())

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.swarm;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import com.mongodb.WriteConcern;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.Sorts;
@@ -121,6 +122,16 @@ class HoldingStore implements StoreIndexes {
 
     void removeIds(Collection<String> ids) {
         if (!ids.isEmpty()) mongo.execute(HOLDINGS, holdings -> holdings.deleteMany(Filters.in("_id", ids)));
+    }
+
+    /**
+     * Removes what newer ones have taken the place of. Nobody is shown it, so nobody waits for a disk or for other servers: the next
+     * durable write takes this one along.
+     */
+    void removeSuperseded(Collection<String> ids) {
+        if (ids.isEmpty()) return;
+        mongo.execute(
+                HOLDINGS, holdings -> holdings.withWriteConcern(WriteConcern.W1).deleteMany(Filters.in("_id", ids)));
     }
 
     /** Some of those that have been gone since before then. */
