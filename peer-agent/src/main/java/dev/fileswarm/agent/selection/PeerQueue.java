@@ -90,8 +90,12 @@ final class PeerQueue {
         for (int rank : ranks) suggested.add(rank);
     }
 
-    /** It may be asked for whatever it holds. */
+    /**
+     * It may be asked for whatever it holds, and is by all whom it led, at the same moment. Its rate was measured while it served a
+     * few at a time: if each asked for what that promises, all would wait for it in the end while their own lines are idle.
+     */
     void endLeading() {
+        if (isLed() && measured) depth.shrink();
         suggested = null;
         nothingFoundAt = -1;
     }

@@ -39,7 +39,7 @@ final class QueueDepth {
         capBytes = Math.min(MAX_BYTES, capBytes + bytes);
     }
 
-    /** Begins again from the least: the peer had stalled, or said that it is busy. */
+    /** Begins again from the least: the peer had stalled, said that it is busy, or is about to be. */
     void shrink() {
         capBytes = MIN_BYTES;
     }

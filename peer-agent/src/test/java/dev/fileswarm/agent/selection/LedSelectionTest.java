@@ -59,6 +59,18 @@ class LedSelectionTest {
     }
 
     @Test
+    void who_was_fast_while_it_led_is_asked_for_little_when_all_may_ask_it() {
+        join(SEED);
+        selection.suggested(SEED, List.of(new ChunkIndex(5)), 0);
+        deliver(selection, 0);
+
+        selection.holds(SEED, ChunkSet.all(CHUNKS));
+        selection.next(SECOND / 10);
+
+        assertThat(selection.owedBytes(SEED)).isEqualTo(QueueDepth.MIN_BYTES);
+    }
+
+    @Test
     void a_suggestion_that_overtakes_the_first_map_counts_after_it() {
         selection.join(SEED, 0);
         selection.suggested(SEED, List.of(new ChunkIndex(5)), 0);
@@ -97,15 +109,19 @@ class LedSelectionTest {
 
         for (int tenths = 0; selection.wholeChunks().isEmpty(); tenths++) {
             assertThat(tenths).as("tenths of a second").isLessThan(30);
-            long nowNanos = tenths * SECOND / 10;
-            for (Step step : selection.next(nowNanos)) {
-                if (!(step instanceof Step.Ask ask) || !ask.peer().equals(SEED)) continue;
-                BitSet blocks = new BitSet();
-                blocks.set(ask.run().firstBlock(), ask.run().endBlock());
-                selection.received(SEED, ask.ask(), ask.run(), blocks, nowNanos + SECOND / 20);
-            }
+            deliver(selection, tenths * SECOND / 10);
         }
 
         assertThat(selection.wholeChunks()).containsExactly(new ChunkIndex(2));
+    }
+
+    /** The seed gives what it is asked for now, within 50 ms. */
+    private static void deliver(Selection selection, long nowNanos) {
+        for (Step step : selection.next(nowNanos)) {
+            if (!(step instanceof Step.Ask ask) || !ask.peer().equals(SEED)) continue;
+            BitSet blocks = new BitSet();
+            blocks.set(ask.run().firstBlock(), ask.run().endBlock());
+            selection.received(SEED, ask.ask(), ask.run(), blocks, nowNanos + SECOND / 20);
+        }
     }
 }
