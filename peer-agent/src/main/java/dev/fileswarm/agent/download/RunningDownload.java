@@ -43,6 +43,13 @@ public final class RunningDownload {
     private static final int QUEUE_EVENTS = 4_096;
     private static final int BATCH_EVENTS = 512;
     private static final long TICK_MILLIS = 100;
+
+    /**
+     * Between two turns of the owner, once blocks come. A turn for each event would wake it, a link's writer and the other side's
+     * reader a thousand times a second, for one request each, while far more than this time's worth is asked for already.
+     */
+    private static final long REST_MILLIS = 8;
+
     private static final long PROGRESS_NANOS = 250_000_000L;
     private static final long MEASURE_LIMIT_SECONDS = 5;
 
@@ -222,11 +229,17 @@ public final class RunningDownload {
             }
             publishProgress();
             ownerBusyNanos += clock.nanos() - startNanos;
-            Runnable first = queue.poll(TICK_MILLIS, TimeUnit.MILLISECONDS);
-            if (first == null) continue;
-            batch.add(first);
-            queue.drainTo(batch, BATCH_EVENTS - 1);
+            gather(batch);
         }
+    }
+
+    /** Waits for events, a tick at most. */
+    private void gather(List<Runnable> batch) throws InterruptedException {
+        if (progress.bytesPerSecond() > 0 && queue.size() < BATCH_EVENTS) Thread.sleep(REST_MILLIS);
+        Runnable first = queue.poll(TICK_MILLIS, TimeUnit.MILLISECONDS);
+        if (first == null) return;
+        batch.add(first);
+        queue.drainTo(batch, BATCH_EVENTS - 1);
     }
 
     private void publishProgress() {

@@ -55,8 +55,6 @@ final class LaneTrial {
 
     private static void decide() {
         try {
-            if (!isVectorCodeCompiled()) return;
-            loadVectors();
             won = new LaneTrial().isFaster();
         } catch (ReflectiveOperationException | LinkageError e) {
             log.debug("no vectors to hash with", e);
@@ -84,7 +82,7 @@ final class LaneTrial {
                 .invoke(null, "jdk.incubator.vector");
     }
 
-    private boolean isFaster() {
+    private boolean isFaster() throws ReflectiveOperationException {
         byte[] bytes = new byte[LaneSha256.BYTES];
         for (int i = 0; i < bytes.length; i++) bytes[i] = (byte) (i + i / ChunkLayout.BLOCK_BYTES); // each lane its own
         ByteBuffer heap = ByteBuffer.wrap(bytes);
@@ -95,6 +93,8 @@ final class LaneTrial {
             oneByOneNanos = Math.min(oneByOneNanos, nanosOneByOne(heap));
         }
         if (bytes.length > SHA_INSTRUCTIONS_BYTES_PER_NANO * oneByOneNanos) return false;
+        if (!isVectorCodeCompiled()) return false;
+        loadVectors();
 
         LaneSha256 lanes = new LaneSha256();
         long startNanos = System.nanoTime();

@@ -32,6 +32,7 @@ final class PartFlusher {
 
     /** Something was written. */
     synchronized void dirty() {
+        if (isDirty) return; // the thread knows, and is not woken for each chunk
         isDirty = true;
         if (thread == null && !isStopped) {
             thread = Thread.ofPlatform().daemon().name("part-flush " + name).start(this::run);
