@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Has the workers do one thing after another, and prints what came of each. */
 final class Controller {
@@ -44,20 +45,31 @@ final class Controller {
             top(workers, Operation.ANNOUNCE.name());
             double top = top(workers, "mix");
             double rate = plan.rate() > 0 ? plan.rate() : top / 2;
-            steady(workers, rate, Growth.Step.first(peers, plan.holdings().getFirst()));
-            for (int holdings : plan.holdings().subList(1, plan.holdings().size())) {
-                grow(workers, peers, holdings);
-                steady(workers, rate, new Growth.Step(peers, holdings));
+            Growth.Step first = new Growth.Step(peers, plan.holdings().getFirst());
+            Results atHalf = steady(workers, top / 2, first);
+            growth.add(first, plan.rate() > 0 ? steady(workers, rate, first) : atHalf);
+            for (Growth.Step step : laterSteps()) {
+                grow(workers, step.peers(), step.holdings());
+                growth.add(step, steady(workers, rate, step));
             }
-            for (int more : plan.peers().subList(1, plan.peers().size())) {
-                grow(workers, more, plan.holdings().getLast());
-                steady(workers, rate, new Growth.Step(more, plan.holdings().getLast()));
-            }
-            if (plan.holdings().size() > 1 || plan.peers().size() > 1) top(workers, Operation.ANNOUNCE.name());
+            if (!laterSteps().isEmpty()) top(workers, Operation.ANNOUNCE.name());
             growth.print(report);
         } finally {
             workers.forEach(WorkerProcess::close);
         }
+    }
+
+    /** First the store grows, then the peers do. */
+    private List<Growth.Step> laterSteps() {
+        return Stream.concat(
+                        plan.holdings().stream()
+                                .skip(1)
+                                .map(holdings -> new Growth.Step(plan.peers().getFirst(), holdings)),
+                        plan.peers().stream()
+                                .skip(1)
+                                .map(peers ->
+                                        new Growth.Step(peers, plan.holdings().getLast())))
+                .toList();
     }
 
     private void grow(List<WorkerProcess> workers, int peers, int holdings) {
@@ -87,17 +99,15 @@ final class Controller {
                 workers, ignored -> "closed " + what + " " + plan.clients() / plan.workers() + " " + seconds);
     }
 
-    private void steady(List<WorkerProcess> workers, double perSecond, Growth.Step step) {
+    private Results steady(List<WorkerProcess> workers, double perSecond, Growth.Step step) {
         String title = String.format("open loop, the mix at %.0f requests/s, %s", perSecond, step);
-        String start = "open " + perSecond / plan.workers() + " ";
-        String line = start + plan.seconds();
-        // What the top or the growth left to do is not what is measured; a store that was just filled has its vacuum
+        String line = "open " + perSecond / plan.workers() + " " + plan.seconds();
+        // What the top or the growth left to do is not what is measured: a store that was just filled has a checkpoint
         // ahead.
-        double before = Math.max(plan.seconds(), plan.warmSeconds());
-        WorkerProcess.all(workers, ignored -> start + before);
+        WorkerProcess.all(workers, ignored -> line);
         Results[] kept = new Results[1];
         phase(title, () -> kept[0] = WorkerProcess.all(workers, ignored -> line));
-        growth.add(step, kept[0]);
+        return kept[0];
     }
 
     private void theOther(Plan.Other other) throws IOException {

@@ -8,10 +8,6 @@ final class Growth {
     private final Map<Step, Results> steps = new LinkedHashMap<>();
 
     record Step(int peers, int holdings) {
-        static Step first(int peers, int holdings) {
-            return new Step(peers, holdings);
-        }
-
         @Override
         public String toString() {
             return peers + " peers, " + holdings + " holdings";

@@ -11,7 +11,7 @@ enum Operation {
     SEARCH(6, 0),
     /** By a word that every fortieth name has; the first page of what may be thousands. */
     SEARCH_COMMON(1, 0),
-    /** A page of all offers, from some place on. */
+    /** The first page of all offers. */
     OFFERS(3, 0),
     PEERS(3, 0),
     PEER(5, 0),

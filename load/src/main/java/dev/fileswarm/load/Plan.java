@@ -14,7 +14,7 @@ import java.util.Map;
  * @param holdings how many there are at each step of their growth, for the first number of peers
  * @param warmSeconds how long the trackers are driven before anything counts: Java compiles what they do meanwhile
  * @param clients how many ask at once in a closed loop
- * @param rate requests a second of an open loop; 0 for half of the top
+ * @param rate requests a second that growth is measured at; 0 for half of the top
  * @param others trackers of another make: name to address, whether connections are kept, and process id
  */
 record Plan(

@@ -35,13 +35,19 @@ final class Report {
                 + "requests: " + each(results.requests(), cpuSeconds)
                 + String.format("; compiling %.0f %% of all", 100 * share(compilingSeconds, cpuSeconds)));
         line(String.format("  %-14s %10s %9s %9s %9s", "ms", "count", "p50", "p99", "p99.9"));
+        Latencies reads = new Latencies();
         for (Operation operation : Operation.values()) {
-            Latencies some = results.of(operation);
-            if (some.count() == 0) continue;
-            line(String.format(
-                    "  %-14s %10d %9.1f %9.1f %9.1f",
-                    operation, some.count(), some.millisAt(0.5), some.millisAt(0.99), some.millisAt(0.999)));
+            row(operation.name(), results.of(operation));
+            if (operation.isRead()) reads.addAll(results.of(operation));
         }
+        row("all reads", reads);
+    }
+
+    private void row(String name, Latencies some) {
+        if (some.count() == 0) return;
+        line(String.format(
+                "  %-14s %10d %9.1f %9.1f %9.1f",
+                name, some.count(), some.millisAt(0.5), some.millisAt(0.99), some.millisAt(0.999)));
     }
 
     private static double share(double some, Map<String, Double> cpuSeconds) {

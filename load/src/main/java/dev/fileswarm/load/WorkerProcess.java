@@ -29,6 +29,10 @@ final class WorkerProcess implements AutoCloseable {
                     ProcessHandle.current().info().command().orElse("java"),
                     "-Xmx512m",
                     "-XX:+UseSerialGC",
+                    // Its own pauses and its threads' waking of each other would be measured as the trackers'.
+                    "-Xms512m",
+                    "-XX:+AlwaysPreTouch",
+                    "-Djdk.virtualThreadScheduler.parallelism=1",
                     "-cp",
                     System.getProperty("java.class.path"),
                     LoadMain.class.getName(),
