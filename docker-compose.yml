@@ -7,7 +7,6 @@
 # The trackers are open to whoever reaches the balancer, which listens on loopback of this machine alone. docs/operations.md
 # says what to change for others. Images and places are variables: FILESWARM_JAVA_IMAGE, FILESWARM_MAVEN_IMAGE,
 # FILESWARM_BALANCER_IMAGE, FILESWARM_MONGODB_IMAGE, FILESWARM_PORT, FILESWARM_HOSTS, FILESWARM_SEED, FILESWARM_MONGODB_URI.
-version: "3.9" # compose 1 wants to know; later ones do not
 
 x-confined: &confined
   restart: unless-stopped

@@ -28,20 +28,18 @@ class ComposeFileTest {
     void the_trackers_take_their_command_line_and_know_the_balancer_alone() {
         Map<String, Object> networks = map(SERVICES.get("balancer").get("networks"));
         Object balancer = map(networks.get("swarm")).get("ipv4_address");
-        Map<String, Map<String, Object>> withoutRegistry = services(yaml("docker/without-registry.yml"));
-        for (String name : List.of("tracker-one", "tracker-two"))
-            for (Map<String, Object> tracker : List.of(SERVICES.get(name), withoutRegistry.get(name))) {
-                String[] arguments = list(tracker.get("command")).stream()
-                        .map(Object::toString)
-                        .toArray(String[]::new);
-                CommandLine.ParseResult parsed = new CommandLine(new TrackerCommand()).parseArgs(arguments);
-                assertThat(parsed.matchedOptionValue("--trusted-proxies", List.<String>of()))
-                        .containsExactly(String.valueOf(balancer));
-                // Published on loopback, it is as open to pages in a browser there as a tracker on loopback.
-                assertThat(parsed.matchedOptionValue("--allowed-hosts", List.<String>of()))
-                        .containsExactly("balancer", "${FILESWARM_HOSTS:-localhost}");
-                assertThat(parsed.hasMatchedOption("--mongodb")).isTrue();
-            }
+        for (String name : List.of("tracker-one", "tracker-two")) {
+            String[] arguments = list(SERVICES.get(name).get("command")).stream()
+                    .map(Object::toString)
+                    .toArray(String[]::new);
+            CommandLine.ParseResult parsed = new CommandLine(new TrackerCommand()).parseArgs(arguments);
+            assertThat(parsed.matchedOptionValue("--trusted-proxies", List.<String>of()))
+                    .containsExactly(String.valueOf(balancer));
+            // Published on loopback, it is as open to pages in a browser there as a tracker on loopback.
+            assertThat(parsed.matchedOptionValue("--allowed-hosts", List.<String>of()))
+                    .containsExactly("balancer", "${FILESWARM_HOSTS:-localhost}");
+            assertThat(parsed.hasMatchedOption("--mongodb")).isTrue();
+        }
     }
 
     @Test
@@ -92,22 +90,13 @@ class ComposeFileTest {
     }
 
     @Test
-    void without_a_registry_nothing_is_named_that_is_not_there() {
+    void without_a_registry_each_service_has_an_image_that_is_made_here() {
         Map<String, Object> override = yaml("docker/without-registry.yml");
-        Set<String> own = new TreeSet<>(services(override).keySet());
-        own.removeAll(SERVICES.keySet());
-        assertThat(own).containsExactly("engine");
+        assertThat(services(override).keySet()).isEqualTo(SERVICES.keySet());
+        for (String image : matches("fileswarm-local/(\\w+)", text("docker/without-registry.yml")))
+            assertThat(text("docker/base-images")).contains("\nmake_" + image + "() {");
         for (String argument : map(map(override.get("x-build")).get("args")).keySet())
             assertThat(DOCKERFILE).contains("\nARG " + argument + "=");
-    }
-
-    /** What a store has been tried with is what it is started with everywhere. */
-    @Test
-    void the_engine_in_a_container_has_the_settings_of_the_one_that_tests_run_on() {
-        List<String> settings = matches("\\$settings/([\\w.]+)", text("docker/engine"));
-        assertThat(settings).containsExactly("postgresql.conf", "extensions.sql");
-        assertThat(matches("\\$here/documentdb/([\\w.]+)", text(".ci/engine"))).isEqualTo(settings);
-        for (String file : settings) assertThat(text(".ci/documentdb/" + file)).contains("extended_rum");
     }
 
     private static List<String> matches(String pattern, String text) {
