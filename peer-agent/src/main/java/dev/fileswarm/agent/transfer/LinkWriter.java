@@ -27,6 +27,7 @@ final class LinkWriter {
 
     private ByteBuffer uploadBuffer; // guarded by lock; null while this link has no upload slot
     private long slotSinceNanos; // guarded by lock
+    private boolean awaitsNews; // guarded by lock; whether the writer wakes by itself when news is due
     private boolean hasEnded; // guarded by lock
 
     /** When the step that runs began; 0 while the writer waits for work. */
@@ -50,9 +51,12 @@ final class LinkWriter {
         this.clock = clock;
     }
 
-    /** There may be work. The lock is held. */
+    /**
+     * There may be work. The lock is held. Most calls bring none, as when blocks came or news has to wait for its time, and waking a
+     * thread costs far more than looking.
+     */
     void wake() {
-        hasWork.signal();
+        if (outbox.hasWork(clock.nanos()) || outbox.hasNews() && !awaitsNews) hasWork.signal();
     }
 
     /** Whether this link may be served with one more job: it has an upload slot now. The lock is held. */
@@ -136,7 +140,11 @@ final class LinkWriter {
         lock.lock();
         try {
             if (!outbox.hasWork(clock.nanos())) leaveSlotLocked();
-            while (!outbox.hasWork(clock.nanos())) hasWork.awaitNanos(outbox.nanosToNews(clock.nanos()));
+            while (!outbox.hasWork(clock.nanos())) {
+                awaitsNews = outbox.hasNews();
+                if (awaitsNews) hasWork.awaitNanos(outbox.nanosToNews(clock.nanos()));
+                else hasWork.await();
+            }
         } finally {
             lock.unlock();
         }

@@ -142,6 +142,11 @@ final class Outbox {
         return isClosing || !frames.isEmpty() || nanosToNews(nowNanos) == 0 || !jobs.isEmpty();
     }
 
+    /** Whether there is something to tell of what is held, now or later. */
+    boolean hasNews() {
+        return !news.isEmpty();
+    }
+
     /** How long what is held is not told yet; the greatest number if there is nothing to tell. */
     long nanosToNews(long nowNanos) {
         if (news.isEmpty()) return Long.MAX_VALUE;

@@ -1,0 +1,120 @@
+package dev.fileswarm.agent.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.PeerAddress;
+import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.transport.FrameChannel;
+import dev.fileswarm.agent.wire.Frame;
+import dev.fileswarm.agent.wire.HaveMore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** When the writer's thread is woken, and when it is left asleep. */
+class LinkWriterTest {
+    private static final ContentId CONTENT = ContentId.parse("ab".repeat(32) + "-3000000");
+
+    private final List<Frame> sent = new CopyOnWriteArrayList<>();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Outbox outbox = new Outbox();
+    private final LinkWriter writer = new LinkWriter(new Recording(), lock, outbox, null, job -> {}, Clock.system());
+    private final Thread thread = Thread.ofVirtual().start(new FutureTask<Void>(() -> {
+        writer.writeAll(() -> null);
+        return null;
+    }));
+
+    @AfterEach
+    void end() throws InterruptedException {
+        thread.interrupt();
+        thread.join();
+    }
+
+    @Test
+    void it_sleeps_on_where_there_is_nothing_to_send() {
+        assertThat(isWokenBy(() -> {})).isFalse();
+    }
+
+    @Test
+    void news_that_has_to_wait_wakes_it_once_and_its_end_at_once() {
+        Duration pause = Duration.ofHours(1);
+        tellFirst(pause);
+
+        assertThat(isWokenBy(() -> holds(1, pause))).isTrue();
+        Await.until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+
+        assertThat(isWokenBy(() -> holds(2, pause))).isFalse();
+        assertThat(isWokenBy(outbox::close)).isTrue();
+    }
+
+    @Test
+    void news_that_had_to_wait_is_sent_without_another_waking() {
+        Duration pause = Duration.ofMillis(200);
+        tellFirst(pause);
+
+        assertThat(isWokenBy(() -> holds(1, pause))).isTrue();
+
+        Await.until(() -> sent.contains(new HaveMore(CONTENT, List.of(new ChunkIndex(1)))));
+    }
+
+    private void tellFirst(Duration pause) {
+        assertThat(isWokenBy(() -> holds(0, pause))).isTrue();
+        Await.until(() -> sent.size() == 1);
+    }
+
+    private void holds(int chunk, Duration pause) {
+        outbox.addHeldMore(CONTENT, List.of(new ChunkIndex(chunk)), pause.toNanos());
+    }
+
+    /** A thread that is signalled queues for the lock at once. */
+    private boolean isWokenBy(Runnable change) {
+        Await.until(() -> LockSupport.getBlocker(thread) instanceof Condition);
+        lock.lock();
+        try {
+            change.run();
+            writer.wake();
+            return lock.hasQueuedThread(thread);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private final class Recording implements FrameChannel {
+        @Override
+        public void send(Frame frame) {
+            sent.add(frame);
+        }
+
+        @Override
+        public PeerAddress remoteAddress() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Frame receive() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public int frameBytes() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void finish() {}
+
+        @Override
+        public void close() {}
+    }
+}
