@@ -51,6 +51,12 @@ public final class AgentLog implements PoolListener {
         if (kept != null) kept.add(notice);
     }
 
+    private void tellInPassing(Notice notice) {
+        lines.accept(NoticeLines.withoutTalk(notice));
+        Notices kept = notices;
+        if (kept != null) kept.addInPassing(notice);
+    }
+
     /** Tells what somebody said. @return whether it is kept: false where too much is unread already, or the disk fails */
     boolean tellTalk(Notice said) {
         Notices kept = notices;
@@ -72,12 +78,12 @@ public final class AgentLog implements PoolListener {
 
     @Override
     public void uploadStarted(PeerName peer, ContentId content) {
-        tell(new Notice.ServeStarted(peer.value(), names.apply(content), content.toString()));
+        tellInPassing(new Notice.ServeStarted(peer.value(), names.apply(content), content.toString()));
     }
 
     @Override
     public void uploadFinished(PeerName peer, ContentId content, Carried carried, Duration took, String why) {
-        tell(new Notice.ServeFinished(
+        tellInPassing(new Notice.ServeFinished(
                 peer.value(),
                 names.apply(content),
                 content.toString(),
@@ -97,7 +103,7 @@ public final class AgentLog implements PoolListener {
             case FILE_CHANGED -> "the file has changed or is gone";
             case READ_FAILED -> "the file cannot be read";
         };
-        tell(new Notice.ServeRefused(peer.value(), names.apply(content), content.toString(), why));
+        tellInPassing(new Notice.ServeRefused(peer.value(), names.apply(content), content.toString(), why));
     }
 
     @Override

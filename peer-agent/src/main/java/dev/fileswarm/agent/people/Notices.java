@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.NoticeListener;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.time.Clock;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -22,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The notices of this home: what nobody has read yet, and the last ones for whoever follows. Lasting ones are in the
- * catalogue before anybody hears of them.
+ * catalogue before anybody hears of them, but for those of {@link #addInPassing}.
  *
  * <p>Thread-safe.
  */
@@ -38,11 +41,12 @@ public final class Notices implements AutoCloseable {
 
     private static final long QUIET_MILLIS = 5_000;
     private static final long HEARD_LIMIT_MILLIS = 1_000;
+    private static final Duration WRITTEN_AFTER = Duration.ofSeconds(3);
     private static final String PREFIX = "notice/";
     private static final Logger log = LoggerFactory.getLogger(Notices.class);
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final Catalogue catalogue;
+    private final NoticeBacklog backlog; // guarded by adding
     private final Clock clock;
 
     /** Keeps notices in the order of their numbers; held while the catalogue writes. */
@@ -58,10 +62,11 @@ public final class Notices implements AutoCloseable {
     private long lastPublished; // guarded by lock
     private boolean isClosed; // guarded by lock
     private long lastNumber; // guarded by adding
+    private boolean isWriteDue; // guarded by adding
     private boolean isEnding; // guarded by adding
 
     Notices(Catalogue catalogue, Clock clock) {
-        this.catalogue = catalogue;
+        this.backlog = new NoticeBacklog(catalogue);
         this.clock = clock;
         catalogue.values(PREFIX).forEach(this::restore);
         // Numbers of notices that did not last are not known any more: microseconds are ahead of them.
@@ -79,6 +84,41 @@ public final class Notices implements AutoCloseable {
         } catch (UncheckedIOException e) {
             log.warn("a notice could not be kept: {}", e.getMessage());
             publish(List.of(new NoticeEntry(++lastNumber, clock.now(), notice)));
+        } finally {
+            adding.unlock();
+        }
+    }
+
+    /**
+     * Adds a notice for somebody who has better things to do than to wait for a disk, as a link has. It is written within seconds,
+     * together with others: a crash may lose it.
+     */
+    void addInPassing(Notice notice) {
+        adding.lock();
+        try {
+            if (isEnding) return;
+            List<NoticeEntry> entries = numbered(List.of(notice));
+            backlog.defer(lastingTexts(entries), lastingKeys(givingWay(entries)));
+            publish(entries);
+            if (!isWriteDue) Thread.ofVirtual().name("fileswarm-notices").start(this::writeBacklogLater);
+            isWriteDue = true;
+        } finally {
+            adding.unlock();
+        }
+    }
+
+    private void writeBacklogLater() {
+        LockSupport.parkNanos(WRITTEN_AFTER.toNanos());
+        writeBacklog();
+    }
+
+    private void writeBacklog() {
+        adding.lock();
+        try {
+            isWriteDue = false;
+            if (!isEnding) backlog.writeWith(Map.of(), List.of());
+        } catch (UncheckedIOException e) {
+            log.warn("notices could not be kept: {}", e.getMessage());
         } finally {
             adding.unlock();
         }
@@ -110,22 +150,35 @@ public final class Notices implements AutoCloseable {
     void addAll(List<? extends Notice> notices, Map<String, String> kept, Collection<String> dropped) {
         adding.lock();
         try {
-            List<NoticeEntry> entries = new ArrayList<>();
+            List<NoticeEntry> entries = numbered(notices);
             Map<String, String> values = new TreeMap<>(kept);
-            for (Notice notice : notices) {
-                NoticeEntry entry = new NoticeEntry(++lastNumber, clock.now(), notice);
-                entries.add(entry);
-                if (notice.isLasting()) values.put(key(entry.number()), JSON.writeValueAsString(entry));
-            }
+            values.putAll(lastingTexts(entries));
             List<String> gone = new ArrayList<>(dropped);
-            for (NoticeEntry old : givingWay(entries)) {
-                if (old.notice().isLasting()) gone.add(key(old.number()));
-            }
-            if (!values.isEmpty() || !gone.isEmpty()) catalogue.change(values, gone);
+            gone.addAll(lastingKeys(givingWay(entries)));
+            if (!values.isEmpty() || !gone.isEmpty()) backlog.writeWith(values, gone);
             publish(entries);
         } finally {
             adding.unlock();
         }
+    }
+
+    private List<NoticeEntry> numbered(List<? extends Notice> notices) {
+        List<NoticeEntry> entries = new ArrayList<>();
+        for (Notice notice : notices) entries.add(new NoticeEntry(++lastNumber, clock.now(), notice));
+        return entries;
+    }
+
+    private static Map<String, String> lastingTexts(List<NoticeEntry> entries) {
+        return entries.stream()
+                .filter(entry -> entry.notice().isLasting())
+                .collect(Collectors.toMap(entry -> key(entry.number()), JSON::writeValueAsString));
+    }
+
+    private static List<String> lastingKeys(List<NoticeEntry> entries) {
+        return entries.stream()
+                .filter(entry -> entry.notice().isLasting())
+                .map(entry -> key(entry.number()))
+                .toList();
     }
 
     List<NoticeEntry> unread() {
@@ -160,7 +213,7 @@ public final class Notices implements AutoCloseable {
             } finally {
                 lock.unlock();
             }
-            if (!lasting.isEmpty()) catalogue.change(Map.of(), lasting);
+            if (!lasting.isEmpty()) backlog.writeWith(Map.of(), lasting);
             lock.lock();
             try {
                 numbers.forEach(this::forget);
@@ -210,8 +263,12 @@ public final class Notices implements AutoCloseable {
     @Override
     public void close() {
         adding.lock();
-        isEnding = true;
-        adding.unlock();
+        try {
+            writeBacklog();
+        } finally {
+            isEnding = true;
+            adding.unlock();
+        }
         lock.lock();
         try {
             isClosed = true;

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.service.NoticeEntry;
 import dev.fileswarm.agent.service.NoticeListener;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.transfer.Await;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -62,6 +63,31 @@ class NoticesTest {
                 .containsExactly(new Notice.ServeRefused("bob", "a.bin", "id", "blocked"), message("m2", "there"));
         notices.add(BOB_CAME);
         assertThat(notices.unread().getLast().number()).isGreaterThan(last);
+    }
+
+    @Test
+    void what_is_added_in_passing_is_told_without_the_disk() {
+        Notice started = new Notice.ServeStarted("bob", "a.bin", "id");
+
+        notices.addInPassing(started);
+
+        assertThat(catalogue.values("notice/")).isEmpty();
+        assertThat(notices.unread()).extracting(NoticeEntry::notice).containsExactly(started);
+        Await.until(() -> catalogue.values("notice/").size() == 1);
+    }
+
+    @Test
+    void what_was_added_in_passing_outlives_the_agent_unless_it_was_read_or_gave_way() throws Exception {
+        for (int i = 0; i < Notices.MAX_OTHERS + 10; i++)
+            notices.addInPassing(new Notice.ServeStarted("bob", "early " + i, "id"));
+        notices.markRead(List.of(notices.unread().getLast().number()));
+        for (int i = 0; i < 10; i++) notices.addInPassing(new Notice.ServeStarted("bob", "late " + i, "id"));
+        List<NoticeEntry> unread = notices.unread();
+
+        close();
+        open();
+
+        assertThat(notices.unread()).hasSize(Notices.MAX_OTHERS).isEqualTo(unread);
     }
 
     @Test
