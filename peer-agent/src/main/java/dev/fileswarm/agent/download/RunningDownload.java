@@ -154,7 +154,7 @@ public final class RunningDownload {
         post(new DownloadEvent.Resume());
     }
 
-    /** A linked peer fetches the same content: it will have something to give soon, if it has nothing yet. */
+    /** A linked peer offers the content, or fetches it too and will have something to give soon. */
     public void met(RemotePeer peer) {
         if (plan.onlyFrom().isPresent() && !plan.onlyFrom().get().equals(peer.name())) return;
         post(() -> linked(peer.name(), peer));

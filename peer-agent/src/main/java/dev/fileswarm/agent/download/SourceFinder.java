@@ -2,6 +2,7 @@ package dev.fileswarm.agent.download;
 
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.transfer.RemotePeer;
 import java.util.List;
 
 /** Knows who holds a content now. Asked every few seconds, on a thread that may wait, one call at a time. */
@@ -13,4 +14,9 @@ public interface SourceFinder {
      * @throws SourcesUnavailableException if nobody can be asked right now
      */
     List<Source> find(ContentId content, ChunkSet missing) throws SourcesUnavailableException, InterruptedException;
+
+    /** Some who are linked already and known to hold it, so that they can be asked while others are looked for. Does not wait. */
+    default List<RemotePeer> atHand(ContentId content) {
+        return List.of();
+    }
 }

@@ -408,6 +408,7 @@ public final class Fetches implements DownloadsService, AutoCloseable {
             };
             meetings.begin(plan.content(), meeting);
             started.accept(download);
+            if (plan.onlyFrom().isEmpty()) finder.atHand(plan.content()).forEach(meeting);
             DownloadSummary summary;
             try {
                 summary = reporter.relayUntilEnd(download);

@@ -23,12 +23,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Asks the tracker who holds a content. While it is away, everybody who is linked is worth asking, since they say themselves
@@ -39,6 +41,9 @@ public final class HolderFinder implements SourceFinder {
     private static final int MAX_HOLDERS = 50;
 
     private static final int MAX_FETCHERS = 20;
+
+    /** Enough to begin with; the other places are for the tracker's choice, which spreads the load. */
+    private static final int MAX_AT_HAND = 4;
     /** Holders are there already, and worth more. */
     private static final Duration FETCHERS_PATIENCE = Duration.ofMillis(200);
 
@@ -83,6 +88,19 @@ public final class HolderFinder implements SourceFinder {
         } catch (TrackerException e) {
             return withoutTracker(content, e);
         }
+    }
+
+    @Override
+    public List<RemotePeer> atHand(ContentId content) {
+        List<RemotePeer> peers = linked.get();
+        if (peers.isEmpty()) return peers;
+
+        Set<PeerName> owners =
+                lastKnown.apply(content).stream().map(PeerInfo::name).collect(Collectors.toSet());
+        return peers.stream()
+                .filter(peer -> owners.contains(peer.name()))
+                .limit(MAX_AT_HAND)
+                .toList();
     }
 
     /** Nobody where they are not told, as by a tracker of an earlier version. */

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PeerShare;
+import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.transfer.Await;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -40,6 +41,20 @@ class DownloadsTest extends ProviderAndAgent {
         agent.downloads().cancel(List.of("film.mkv"), true);
         assertThat(agent.downloads().list()).isEmpty();
         assertThat(into.resolve("film.mkv")).exists();
+    }
+
+    @Test
+    void a_linked_owner_is_asked_without_the_trackers_word() throws Exception {
+        provider = open("provider");
+        restart();
+        TestAgent.until(
+                "the offer is known", () -> !agent.people().table().rows().isEmpty());
+        agent.fetch(wanted.pausedAfter(10), NOBODY);
+        tracker.intercept(request -> request.getTarget().contains("/contents/")
+                ? FakeTracker.problem(404, "content-not-found", "Nobody holds it.")
+                : null);
+
+        assertThat(agent.fetch(impatient(), NOBODY).complete()).isTrue();
     }
 
     @Test
