@@ -9,7 +9,7 @@ package dev.fileswarm.agent.selection;
  */
 final class CopyWindow {
     private static final int FIRST = 4;
-    private static final double QUEUE_SECONDS = 0.15;
+    private static final double QUEUE_SECONDS = 0.1;
     /** Who does not ask for what was suggested, whatever for, keeps nobody else from it for longer. */
     private static final long UNASKED_NANOS = 150_000_000L;
 

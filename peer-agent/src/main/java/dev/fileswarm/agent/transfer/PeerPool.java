@@ -86,7 +86,12 @@ public final class PeerPool implements AutoCloseable {
         this.clock = clock;
         this.ledger = new UploadLedger(listener, clock, settings.uploadPause());
         UploadGate gate = new UploadGate(
-                settings.maxUploadLinks(), settings.maxReads(), settings.readPatience(), settings.busyRetry(), clock);
+                settings.maxUploadLinks(),
+                connections::size,
+                settings.maxReads(),
+                settings.readPatience(),
+                settings.busyRetry(),
+                clock);
         this.uploads = new Uploads(sources, isBlocked, gate, ledger);
         this.sources = sources;
         this.leading = new Leading(membership.name(), clock);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * The permits that all uploads share. A link that is served has a slot, and with it a buffer; each read has a permit, given in
@@ -25,11 +26,11 @@ final class UploadGate {
     private final BusyPause busyPause; // guarded by this
     private final Clock clock;
 
-    UploadGate(int maxSlots, int maxReads, Duration readPatience, Duration busyRetry, Clock clock) {
+    UploadGate(int maxSlots, IntSupplier links, int maxReads, Duration readPatience, Duration busyRetry, Clock clock) {
         this.clock = clock;
         this.hashPace = new HashPace(clock.nanos());
         this.busyPause = new BusyPause(busyRetry, clock.nanos());
-        this.slots = new UploadSlots(maxSlots, busyPause, clock.nanos());
+        this.slots = new UploadSlots(maxSlots, links, busyPause, clock.nanos());
         this.reads = new Semaphore(maxReads, true);
         this.readPatienceNanos = readPatience.toNanos();
     }

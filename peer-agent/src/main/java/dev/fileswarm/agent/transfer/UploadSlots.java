@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.transfer;
 
+import java.util.function.IntSupplier;
+
 /**
  * How many links are served at once. Few: where a line is shared by fifty, a chunk takes fifty times as long to be whole at the other
  * side, and nobody can pass it on before. Others are told to ask again. So many more as make the line bring more: for a time one number is
@@ -10,6 +12,12 @@ package dev.fileswarm.agent.transfer;
 final class UploadSlots {
     /** Enough to fill a line towards receivers like this peer, one of which may pause. */
     static final int FEW = 8;
+
+    /**
+     * With no more links than this, all are served. Whoever is refused has few others to ask then, and too few wait to take a slot as
+     * it gets free, so that lines stand idle.
+     */
+    static final int SMALL_SWARM = 20;
 
     private static final long TURN_NANOS = 3_000_000_000L;
     private static final long TRIAL_NANOS = 500_000_000L;
@@ -22,6 +30,7 @@ final class UploadSlots {
     private static final double LOSS = 0.95;
 
     private final int max;
+    private final IntSupplier links;
     private final BusyPause busyPause;
     private int size;
     private int taken;
@@ -37,9 +46,13 @@ final class UploadSlots {
     private long restNanos = FIRST_REST_NANOS;
     private long nextTrialNanos;
 
-    /** @param busyPause is told who is served and who is not */
-    UploadSlots(int max, BusyPause busyPause, long nowNanos) {
+    /**
+     * @param links how many this peer has
+     * @param busyPause is told who is served and who is not
+     */
+    UploadSlots(int max, IntSupplier links, BusyPause busyPause, long nowNanos) {
         this.max = max;
+        this.links = links;
         this.busyPause = busyPause;
         this.size = Math.min(FEW, max);
         this.sinceNanos = nowNanos;
@@ -49,13 +62,13 @@ final class UploadSlots {
 
     /** How many may be served now. */
     int size() {
-        return size;
+        return links.getAsInt() <= SMALL_SWARM ? max : size;
     }
 
     /** @return whether one more link may be served */
     boolean enter(long nowNanos) {
         measure(nowNanos);
-        if (taken >= size) {
+        if (taken >= size()) {
             hasRefused = true;
             lastRefusalNanos = nowNanos;
             busyPause.refused(nowNanos);

@@ -128,7 +128,7 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
 
     void comeOnline(long pauseNanos, long seed) {
         isOnline = true;
-        uploads = new SimulatedUploads(network::nowNanos);
+        uploads = new SimulatedUploads(this::linkCount, network::nowNanos);
         if (!held.isEmpty()) announce();
         if (held.isComplete()) return;
         download = new SteppedDownload(this, DownloadPlan.whole(content.id(), seed), held, null, pauseNanos);

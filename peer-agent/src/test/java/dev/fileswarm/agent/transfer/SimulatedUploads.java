@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.transfer;
 
 import dev.fileswarm.agent.wire.HashesRequest;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** What the gate of {@link Uploads} decides for one simulated peer: whose requests are served now. */
@@ -12,11 +13,11 @@ public final class SimulatedUploads {
     private final HashPace hashPace;
     private final BusyPause busyPause;
 
-    public SimulatedUploads(LongSupplier clock) {
+    public SimulatedUploads(IntSupplier links, LongSupplier clock) {
         this.clock = clock;
         this.hashPace = new HashPace(clock.getAsLong());
         this.busyPause = new BusyPause(SETTINGS.busyRetry(), clock.getAsLong());
-        this.slots = new UploadSlots(SETTINGS.maxUploadLinks(), busyPause, clock.getAsLong());
+        this.slots = new UploadSlots(SETTINGS.maxUploadLinks(), links, busyPause, clock.getAsLong());
     }
 
     boolean enter() {

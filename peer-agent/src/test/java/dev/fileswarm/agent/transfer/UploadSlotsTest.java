@@ -9,7 +9,8 @@ class UploadSlotsTest {
     private static final long MILLI = 1_000_000L;
     private static final int ASKING = 100;
 
-    private final UploadSlots slots = new UploadSlots(200, new BusyPause(Duration.ofMillis(250), 0), 0);
+    private int links = ASKING;
+    private final UploadSlots slots = new UploadSlots(200, () -> links, new BusyPause(Duration.ofMillis(250), 0), 0);
     private long nowNanos;
     private int served;
 
@@ -24,6 +25,17 @@ class UploadSlotsTest {
             }
             slots.sent((long) (Math.min(lineRate, served * receiverRate) / 100), nowNanos);
         }
+    }
+
+    @Test
+    void in_a_small_swarm_nobody_is_refused_until_it_grows() {
+        links = UploadSlots.SMALL_SWARM;
+        for (int i = 0; i < links; i++) assertThat(slots.enter(0)).isTrue();
+
+        links++;
+        slots.leave();
+
+        assertThat(slots.enter(0)).isFalse();
     }
 
     @Test

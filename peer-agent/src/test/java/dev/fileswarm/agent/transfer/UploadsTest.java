@@ -74,7 +74,7 @@ class UploadsTest {
     @Test
     void linksTakeTurnsHoweverMuchOneOfThemAsks() throws Exception {
         HeldUpSource source = new HeldUpSource(3, MIB);
-        UploadGate gate = new UploadGate(8, 1, LONG, Duration.ofSeconds(1), Clock.system());
+        UploadGate gate = new UploadGate(8, () -> 2, 1, LONG, Duration.ofSeconds(1), Clock.system());
         Uploads uploads =
                 new Uploads(_ -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
         Thread greedy = answerAll(uploads, source, "greedy", 20);
@@ -90,7 +90,7 @@ class UploadsTest {
     @Test
     void othersReadWhileTheHashesOfManyBlocksAreMade() throws Exception {
         HeldUpSource source = new HeldUpSource(3, MIB);
-        UploadGate gate = new UploadGate(8, 1, LONG, Duration.ofSeconds(1), Clock.system());
+        UploadGate gate = new UploadGate(8, () -> 2, 1, LONG, Duration.ofSeconds(1), Clock.system());
         Uploads uploads =
                 new Uploads(_ -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
         HashesRequest many = new HashesRequest(
@@ -108,7 +108,7 @@ class UploadsTest {
     @Test
     void hashesOfBlocksAreMadeForOnePeerAtATimeHoweverManyAsk() throws Exception {
         HeldUpSource source = new HeldUpSource(3, MIB);
-        UploadGate gate = new UploadGate(8, 8, LONG, Duration.ofSeconds(1), Clock.system());
+        UploadGate gate = new UploadGate(8, () -> 2, 8, LONG, Duration.ofSeconds(1), Clock.system());
         Uploads uploads =
                 new Uploads(_ -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
         HashesRequest ofBlocks =
