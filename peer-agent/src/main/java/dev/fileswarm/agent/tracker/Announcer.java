@@ -22,7 +22,7 @@ public final class Announcer {
     static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Those who fetch together tell each other of their chunks; the tracker needs to know about how far each is. */
-    static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** The tracker may gather writes for a second; what is not stored after this time is lost. */
     static final long STORED_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(3);
