@@ -4,7 +4,8 @@
     libtorrent_peer.py ADDRESS FOLDER seed|fetch FILE...
 
 Says "ready". Then takes lines of JSON, {"file": ..., "peers": [...]}: fetches that file from those addresses and answers with a
-line, {"verified": when on the monotonic clock, "bytes", "twice", "down", "up"}. Ends with its input; what it holds it serves.
+line, {"accepted" and "verified": when on the monotonic clock, "bytes", "twice", "down", "up"}.
+Ends with its input; what it holds it serves.
 """
 import json
 import os
@@ -49,6 +50,7 @@ def main():
     for line in sys.stdin:
         asked = json.loads(line)
         handle = add(asked["file"], False)
+        accepted = time.monotonic()
         for other in asked["peers"]:
             if other != address:
                 handle.connect_peer((other, PORT))
@@ -58,7 +60,8 @@ def main():
         status = handle.status()
         time.sleep(0.5)
         print(json.dumps({
-            "verified": verified, "bytes": status.total_done, "twice": status.total_redundant_bytes + status.total_failed_bytes,
+            "accepted": accepted, "verified": verified, "bytes": status.total_done,
+            "twice": status.total_redundant_bytes + status.total_failed_bytes,
             "down": status.total_download, "up": status.total_upload,
         }), flush=True)
 
