@@ -20,7 +20,11 @@ x-mongodb: &mongodb
   image: ${FILESWARM_MONGODB_IMAGE:-mongo:8}
   command: ["mongod", "--replSet", "rs0", "--bind_ip_all", "--wiredTigerCacheSizeGB", "0.25"]
   user: "999:999"
-  environment: { HOME: /tmp }
+  environment:
+    HOME: /tmp
+    # The image says 0, for its allocator's caches for each processor. With those MongoDB crashes, or refuses to start, on
+    # kernels from Linux 6.19 on (SERVER-121912).
+    GLIBC_TUNABLES: glibc.pthread.rseq=1
   tmpfs: ["/tmp:mode=1777,size=32m", "/data/configdb:mode=0700,uid=999,gid=999,size=1m"]
   networks: [store]
   mem_limit: 768m

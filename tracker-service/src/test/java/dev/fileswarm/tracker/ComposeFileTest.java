@@ -58,6 +58,13 @@ class ComposeFileTest {
                 assertThat(stage).contains("\nUSER 10001:10001\n").contains("\nHEALTHCHECK ");
     }
 
+    @Test
+    void mongodb_does_without_what_keeps_it_from_starting_on_a_new_kernel() {
+        for (String name : List.of("mongodb-one", "mongodb-two", "mongodb-three"))
+            assertThat(map(SERVICES.get(name).get("environment")))
+                    .containsEntry("GLIBC_TUNABLES", "glibc.pthread.rseq=1");
+    }
+
     /** They are built at the same time, and Docker refuses to make an image anew while it makes it. */
     @Test
     void no_two_services_are_built_as_one_image() {

@@ -50,6 +50,7 @@ record GivenServer(String uri, String found) {
     @SuppressWarnings("resource") // ended with this process
     private static GivenServer start(String image) {
         GenericContainer<?> container = new GenericContainer<>(image).withExposedPorts(MONGODB_PORT);
+        container.addEnv("GLIBC_TUNABLES", "glibc.pthread.rseq=1"); // see docker-compose.yml
         container.start();
         Runtime.getRuntime().addShutdownHook(new Thread(container::stop, "stop " + image));
         String uri = "mongodb://" + container.getHost() + ":" + container.getMappedPort(MONGODB_PORT);
