@@ -86,25 +86,25 @@ class PeerStore implements StoreIndexes {
     List<PeerDocument> list(PeerFilter filter, String after, int count, Instant now) {
         List<Criteria> all = new ArrayList<>();
         // Without a beginning, FerretDB sorts the whole collection for a page.
-        all.add(where("_id").gt(after == null ? "" : after));
+        all.add(where("id").gt(after == null ? "" : after));
         if (filter.online() != null) all.add(filter.online() ? online(filter, now) : offline(filter, now));
         if (filter.seenSince() != null) {
             all.add(where("lastSeenAt").gte(filter.seenSince()));
-            all.add(where("_id").nin(filter.hiddenBefore(filter.seenSince())));
+            all.add(where("id").nin(filter.hiddenBefore(filter.seenSince())));
         }
         // While few are online MongoDB finds the index of leases best, and stays with it when all are: it then sorts
         // them for each page.
         Query query = Query.query(new Criteria().andOperator(all)).withHint("_id_");
-        return mongo.find(OneAnswer.of(count, query.with(Sort.by("_id"))), PeerDocument.class);
+        return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), PeerDocument.class);
     }
 
     private static Criteria online(PeerFilter filter, Instant now) {
-        return where("leaseUntil").gt(now).and("_id").nin(filter.hidden());
+        return where("leaseUntil").gt(now).and("id").nin(filter.hidden());
     }
 
     private static Criteria offline(PeerFilter filter, Instant now) {
         Criteria lapsed = where("leaseUntil").lte(now);
-        return new Criteria().orOperator(lapsed, where("_id").in(filter.hidden()));
+        return new Criteria().orOperator(lapsed, where("id").in(filter.hidden()));
     }
 
     /** Asked seldom, so there is no index for it. */
