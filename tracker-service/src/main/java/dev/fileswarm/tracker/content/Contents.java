@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.shared.Caches;
 import dev.fileswarm.tracker.shared.ContentId;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
+import dev.fileswarm.tracker.store.SweepPace;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -74,10 +75,11 @@ public class Contents {
     }
 
     /** Finds what a crash left between the removal of a last offer and that of its content. */
-    void sweep() {
+    void sweep(SweepPace pace) {
         List<ContentDocument> some = contents.page("", null, AT_A_TIME);
         while (!some.isEmpty()) {
             removeUnused(some);
+            if (some.size() < AT_A_TIME || !pace.rest()) return;
             some = contents.page("", some.getLast().id(), AT_A_TIME);
         }
     }

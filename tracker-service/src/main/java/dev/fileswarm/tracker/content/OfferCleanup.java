@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.content;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.store.SweepPace;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -22,12 +23,14 @@ class OfferCleanup {
     private final Offers offers;
     private final Contents contents;
     private final Peers peers;
+    private final SweepPace pace;
 
-    OfferCleanup(OfferStore store, Offers offers, Contents contents, Peers peers) {
+    OfferCleanup(OfferStore store, Offers offers, Contents contents, Peers peers, SweepPace pace) {
         this.store = store;
         this.offers = offers;
         this.contents = contents;
         this.peers = peers;
+        this.pace = pace;
     }
 
     /** Runs before the name itself goes; a failure here keeps it, to be done again. */
@@ -42,7 +45,7 @@ class OfferCleanup {
         try {
             Membership.ended(store.members(), peers)
                     .forEach(member -> removeAll(() -> store.ofMember(member, AT_A_TIME)));
-            contents.sweep();
+            contents.sweep(pace);
         } catch (RuntimeException e) {
             LOG.debug("A sweep of offers failed and will be repeated", e);
         }

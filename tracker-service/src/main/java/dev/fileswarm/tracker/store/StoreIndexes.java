@@ -9,6 +9,11 @@ import org.springframework.data.mongodb.core.index.IndexDefinition;
 public interface StoreIndexes {
     List<On> indexes();
 
+    /** The collections in which thousands of documents a second take the place of others. */
+    default List<String> churning() {
+        return List.of();
+    }
+
     /** Plain or unique, ascending or descending: nothing that one of the three servers lacks. */
     record On(String collection, IndexDefinition index) {}
 

@@ -5,14 +5,18 @@ import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.store.StoreClock;
+import dev.fileswarm.tracker.store.SweepPace;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,6 +41,7 @@ class HoldingCleanup {
     private final Contents contents;
     private final Peers peers;
     private final StoreClock storeClock;
+    private final SweepPace pace;
     private final Clock clock;
 
     HoldingCleanup(
@@ -45,12 +50,14 @@ class HoldingCleanup {
             Contents contents,
             Peers peers,
             StoreClock storeClock,
+            SweepPace pace,
             Clock clock) {
         this.holdings = holdings;
         this.full = full;
         this.contents = contents;
         this.peers = peers;
         this.storeClock = storeClock;
+        this.pace = pace;
         this.clock = clock;
     }
 
@@ -66,11 +73,22 @@ class HoldingCleanup {
     void sweep() {
         try {
             if (storeClock.agrees()) removeGone();
-            Deque<String> ended = new ArrayDeque<>(Membership.ended(holdings.members(), peers));
+            Deque<String> ended = new ArrayDeque<>(Membership.ended(members(), peers));
             removeAll(() -> nextOf(ended));
         } catch (RuntimeException e) {
             LOG.debug("A sweep of holdings failed and will be repeated", e);
         }
+    }
+
+    /** No index has them, for each announcement would pay for it: all holdings are looked through. */
+    private Set<String> members() {
+        Set<String> members = new HashSet<>();
+        Iterator<IdRange> ranges =
+                IdRange.split(holdings.estimatedCount() / AT_A_TIME).iterator();
+        do {
+            members.addAll(holdings.members(ranges.next()));
+        } while (ranges.hasNext() && pace.rest());
+        return members;
     }
 
     /** Of as many members as fill a page, so that what their contents are still used for is asked once for all of them. */

@@ -55,6 +55,11 @@ class HoldingStore implements StoreIndexes {
                 StoreIndexes.on(HOLDINGS, new Index("tags", Sort.Direction.ASC)));
     }
 
+    @Override
+    public List<String> churning() {
+        return List.of(HOLDINGS);
+    }
+
     /** All there are of these pairs, older ones too. */
     List<Present> all(Collection<String> pairs) {
         return mongo.execute(
@@ -112,8 +117,11 @@ class HoldingStore implements StoreIndexes {
         return where(field).gt(start + HoldingDocument.SEPARATOR).lt(start + HoldingDocument.BEHIND_ALL);
     }
 
-    List<String> members() {
-        return mongo.findDistinct(new Query(), "member", HoldingDocument.class, String.class);
+    List<String> members(IdRange range) {
+        Bson within = Filters.and(Filters.gte("_id", range.from()), Filters.lt("_id", range.end()));
+        return mongo.execute(
+                HOLDINGS,
+                holdings -> holdings.distinct("member", within, String.class).into(new ArrayList<>()));
     }
 
     void remove(Collection<HoldingDocument> holdings) {

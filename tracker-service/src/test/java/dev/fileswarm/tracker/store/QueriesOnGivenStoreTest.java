@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.store;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.client.MongoClient;
@@ -11,11 +12,13 @@ import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bson.BsonDocument;
+import org.bson.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +33,6 @@ class QueriesOnGivenStoreTest extends QueriesTest {
             "find senders: filter {last: {$lt: int64}}",
             "find feedWriters: filter {}",
             "find blocks: filter {}",
-            "find announced: filter {}",
             "find messages: filter {}",
             "find offers: filter {}");
 
@@ -99,6 +101,22 @@ class QueriesOnGivenStoreTest extends QueriesTest {
                     .singleElement()
                     .matches(Plan::isInOrder);
         }
+    }
+
+    @Test
+    void holdings_and_each_of_their_indexes_have_small_pages() {
+        MongoTemplate mongo = TestTracker.sharedOnGivenStore().bean(MongoTemplate.class);
+        Document stats = mongo.executeCommand(new Document("collStats", "announced"));
+        assumeTrue(stats.containsKey("wiredTiger"), "this store has no pages of WiredTiger's");
+
+        List<Object> trees =
+                new ArrayList<>(stats.get("indexDetails", Document.class).values());
+        trees.add(stats.get("wiredTiger"));
+
+        assertThat(trees)
+                .hasSize(4)
+                .allSatisfy(tree -> assertThat(((Document) tree).getString("creationString"))
+                        .contains("memory_page_max=1M"));
     }
 
     private static List<Map<String, Object>> filesNamedAlike(int from, int to) {

@@ -46,7 +46,9 @@ final class SeenQueries implements CommandListener {
     private static List<BsonDocument> queries(String name, BsonDocument command) {
         return switch (name) {
             case "find" -> List.of(only(command, "find", "filter", "sort", "limit", "projection", "hint"));
-            case "count" -> List.of(only(command, "count", "query", "limit"));
+            // Without a query it is an estimate, which a store keeps at hand.
+            case "count" ->
+                command.containsKey("query") ? List.of(only(command, "count", "query", "limit")) : List.of();
             case "aggregate" -> List.of(only(command, "aggregate", "pipeline", "cursor"));
             case "distinct" -> List.of(find(command.get("distinct"), command.get("query")));
             case "findAndModify" -> List.of(find(command.get("findAndModify"), command.get("query")));

@@ -71,6 +71,8 @@ class ManyHoldersTest {
                     BsonDocument command = event.getCommand();
                     if (command.get("find", new BsonString("")).equals(new BsonString(HoldingStore.HOLDINGS)))
                         asked.add("holders");
+                    if (command.get("distinct", new BsonString("")).equals(new BsonString(HoldingStore.HOLDINGS)))
+                        asked.add(command.getString("key").getValue());
                     // The timers look for peers too, but for none by name.
                     if (command.get("find", new BsonString("")).equals(new BsonString("peers"))
                             && command.getDocument("filter").containsKey("_id")) asked.add("who is online");
@@ -91,6 +93,23 @@ class ManyHoldersTest {
             asked.clear();
             tracker.bean(OnlineHolderCounts.class).online(List.of(ContentId.of(content)), Sight.EVERYTHING);
             assertThat(asked).containsSubsequence("holders", "who is online", "holders");
+        }
+    }
+
+    @Test
+    void a_sweep_looks_through_many_holdings_in_steps_and_misses_none() {
+        try (TestTracker tracker = TestTracker.start(Map.of(), Listening.class)) {
+            List<HoldingDocument> left = new ArrayList<>();
+            for (int i = 0; i < 1_500; i++) left.add(holding(TestContents.ofChunks(20), "left-" + i));
+            HoldingStore holdings = tracker.bean(HoldingStore.class);
+            holdings.insertAll(left);
+
+            tracker.bean(HoldingCleanup.class).sweep();
+
+            assertThat(tracker.bean(Listening.class).asked)
+                    .filteredOn("member"::equals)
+                    .hasSize(3);
+            assertThat(holdings.estimatedCount()).isZero();
         }
     }
 
