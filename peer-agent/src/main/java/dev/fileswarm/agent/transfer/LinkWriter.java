@@ -139,8 +139,8 @@ final class LinkWriter {
     private void await() throws InterruptedException {
         lock.lock();
         try {
-            if (!outbox.hasWork(clock.nanos())) leaveSlotLocked();
             while (!outbox.hasWork(clock.nanos())) {
+                leaveSlotLocked(); // each time: the request that woke it may have been withdrawn since
                 awaitsNews = outbox.hasNews();
                 if (awaitsNews) hasWork.awaitNanos(outbox.nanosToNews(clock.nanos()));
                 else hasWork.await();

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerAddress;
@@ -9,6 +10,7 @@ import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transport.FrameChannel;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HaveMore;
+import dev.fileswarm.agent.wire.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,7 +28,9 @@ class LinkWriterTest {
     private final List<Frame> sent = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Outbox outbox = new Outbox();
-    private final LinkWriter writer = new LinkWriter(new Recording(), lock, outbox, null, job -> {}, Clock.system());
+    private final UploadGate gate = new UploadGate(1, () -> 1, 1, Duration.ZERO, Duration.ZERO, Clock.system());
+    private final Uploads uploads = new Uploads(_ -> null, _ -> false, gate, null);
+    private final LinkWriter writer = new LinkWriter(new Recording(), lock, outbox, uploads, job -> {}, Clock.system());
     private final Thread thread = Thread.ofVirtual().start(new FutureTask<Void>(() -> {
         writer.writeAll(() -> null);
         return null;
@@ -63,6 +67,21 @@ class LinkWriterTest {
         assertThat(isWokenBy(() -> holds(1, pause))).isTrue();
 
         Await.until(() -> sent.contains(new HaveMore(CONTENT, List.of(new ChunkIndex(1)))));
+    }
+
+    @Test
+    void a_request_that_is_withdrawn_before_it_wakes_keeps_no_slot() {
+        ServeJob job = new ServeJob.OfBlocks(new Request(1, CONTENT, new BlockRun(new ChunkIndex(0), 0, 1)));
+
+        assertThat(isWokenBy(() -> {
+                    assertThat(writer.mayServe(job)).isTrue();
+                    outbox.addJob(job);
+                    writer.wake();
+                    outbox.dropJob(job.request());
+                }))
+                .isTrue();
+
+        Await.until(() -> gate.tryEnter() != null);
     }
 
     private void tellFirst(Duration pause) {
