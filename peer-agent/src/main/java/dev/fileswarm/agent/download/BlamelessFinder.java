@@ -3,6 +3,7 @@ package dev.fileswarm.agent.download;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.transfer.RemotePeer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,13 @@ public final class BlamelessFinder implements SourceFinder {
         this.all = all;
         this.blames = blames;
         this.notes = notes;
+    }
+
+    @Override
+    public List<RemotePeer> atHand(ContentId content) {
+        return all.atHand(content).stream()
+                .filter(peer -> blames.whyNot(peer.name(), content).isEmpty())
+                .toList();
     }
 
     @Override

@@ -268,6 +268,7 @@ final class Download {
             case DownloadEvent.Linked newcomer
             when state == DownloadState.FINISHING -> {} // nothing is wanted of it any more
             case DownloadEvent.Linked newcomer -> peers.linked(peer, nowNanos);
+            case DownloadEvent.Offers _ -> peers.hasHashes(peer, nowNanos);
             case DownloadEvent.Holds holds -> peers.holds(peer, holds.chunks(), nowNanos);
             case DownloadEvent.HoldsMore more -> peers.holdsMore(peer, more.chunks(), nowNanos);
             case DownloadEvent.Suggested suggested -> selection.suggested(peer, suggested.chunks(), nowNanos);

@@ -26,6 +26,9 @@ sealed interface DownloadEvent {
 
     record Linked(PeerName peer) implements OfPeer {}
 
+    /** A linked peer is known to offer the content, though it has not told yet what it holds. */
+    record Offers(PeerName peer) implements OfPeer {}
+
     record Holds(PeerName peer, ChunkSet chunks) implements OfPeer {}
 
     record HoldsMore(PeerName peer, List<ChunkIndex> chunks) implements OfPeer {}

@@ -83,6 +83,10 @@ final class PeerRoll {
 
     void holdsMore(PeerName peer, List<ChunkIndex> chunks, long nowNanos) {
         selection.holdsMore(peer, chunks);
+        hasHashes(peer, nowNanos);
+    }
+
+    void hasHashes(PeerName peer, long nowNanos) {
         if (!manifestFetch.isDone() && isLinked(peer)) manifestFetch.join(peer, nowNanos);
     }
 

@@ -154,10 +154,16 @@ public final class RunningDownload {
         post(new DownloadEvent.Resume());
     }
 
-    /** A linked peer offers the content, or fetches it too and will have something to give soon. */
+    /** A linked peer fetches the same content: it will have something to give soon, if it has nothing yet. */
     public void met(RemotePeer peer) {
         if (plan.onlyFrom().isPresent() && !plan.onlyFrom().get().equals(peer.name())) return;
         post(() -> linked(peer.name(), peer));
+    }
+
+    /** A linked peer offers the content: it need not be found first. */
+    public void metOwner(RemotePeer peer) {
+        met(peer);
+        post(new DownloadEvent.Offers(peer.name()));
     }
 
     /** Ends it, keeping what came, unless the file is getting its name already. */

@@ -408,7 +408,7 @@ public final class Fetches implements DownloadsService, AutoCloseable {
             };
             meetings.begin(plan.content(), meeting);
             started.accept(download);
-            if (plan.onlyFrom().isEmpty()) finder.atHand(plan.content()).forEach(meeting);
+            if (plan.onlyFrom().isEmpty()) asked.atHand(plan.content()).forEach(download::metOwner);
             DownloadSummary summary;
             try {
                 summary = reporter.relayUntilEnd(download);

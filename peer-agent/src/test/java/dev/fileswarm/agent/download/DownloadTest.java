@@ -47,6 +47,17 @@ class DownloadTest {
     }
 
     @Test
+    void an_owner_is_asked_for_the_hashes_before_it_or_the_tracker_has_said_anything() {
+        ContentId larger = new MadeUpContent(ChunkLayout.standard(1 << 20), 1).id();
+        Download fresh = new Download(DownloadPlan.whole(larger, 1), ChunkSet.none(4), null, 0);
+
+        fresh.on(new DownloadEvent.Linked(ANN), 0);
+        fresh.on(new DownloadEvent.Offers(ANN), 0);
+
+        assertThat(fresh.act(0)).anyMatch(DownloadAction.AskChunkHashes.class::isInstance);
+    }
+
+    @Test
     void a_block_counts_as_given_by_the_peer_whose_copy_was_written_whoever_tells_first() {
         tell(came(BOB, 0, BLOCKS, blocks(8, BLOCKS), Accepted.CORRUPT));
         tell(came(ANN, 0, 8, blocks(0, 8), Accepted.INCOMPLETE));

@@ -38,7 +38,7 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
     }
 
     private static final PoolSettings POOL = PoolSettings.standard("fileswarm 0.1.0");
-    private static final long GATHER_NANOS = Agenda.SECOND;
+    private static final long GATHER_NANOS = 3 * Agenda.SECOND;
     private static final String CREDENTIAL = "c".repeat(220);
     private static final ByteBuffer GOOD = ByteBuffer.allocate(Blocks.MAX_DATA_BYTES);
     private static final ByteBuffer BAD =
