@@ -73,22 +73,24 @@ class HoldingCleanup {
     void sweep() {
         try {
             if (storeClock.agrees()) removeGone();
-            Deque<String> ended = new ArrayDeque<>(Membership.ended(members(), peers));
-            removeAll(() -> nextOf(ended));
+            removeOfEnded();
         } catch (RuntimeException e) {
             LOG.debug("A sweep of holdings failed and will be repeated", e);
         }
     }
 
-    /** No index has them, for each announcement would pay for it: all holdings are looked through. */
-    private Set<String> members() {
-        Set<String> members = new HashSet<>();
+    /** No index has the memberships, for each announcement would pay for it: all holdings are looked through. */
+    private void removeOfEnded() {
+        Set<String> judged = new HashSet<>();
         Iterator<IdRange> ranges =
                 IdRange.split(holdings.estimatedCount() / AT_A_TIME).iterator();
         do {
-            members.addAll(holdings.members(ranges.next()));
+            List<String> members =
+                    holdings.members(ranges.next()).stream().filter(judged::add).toList();
+            if (members.isEmpty()) continue;
+            Deque<String> ended = new ArrayDeque<>(Membership.ended(members, peers));
+            removeAll(() -> nextOf(ended));
         } while (ranges.hasNext() && pace.rest());
-        return members;
     }
 
     /** Of as many members as fill a page, so that what their contents are still used for is asked once for all of them. */
