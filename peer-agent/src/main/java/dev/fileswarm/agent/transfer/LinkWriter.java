@@ -56,7 +56,7 @@ final class LinkWriter {
      * thread costs far more than looking.
      */
     void wake() {
-        if (outbox.hasWork(clock.nanos()) || outbox.hasNews() && !awaitsNews) hasWork.signal();
+        if (outbox.hasWork(clock.nanos()) || outbox.news().isWaiting() && !awaitsNews) hasWork.signal();
     }
 
     /** Whether this link may be served with one more job: it has an upload slot now. The lock is held. */
@@ -141,8 +141,8 @@ final class LinkWriter {
         try {
             while (!outbox.hasWork(clock.nanos())) {
                 leaveSlotLocked(); // each time: the request that woke it may have been withdrawn since
-                awaitsNews = outbox.hasNews();
-                if (awaitsNews) hasWork.awaitNanos(outbox.nanosToNews(clock.nanos()));
+                awaitsNews = outbox.news().isWaiting();
+                if (awaitsNews) hasWork.awaitNanos(outbox.news().nanosToDue(clock.nanos()));
                 else hasWork.await();
             }
         } finally {

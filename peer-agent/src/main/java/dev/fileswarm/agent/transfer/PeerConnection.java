@@ -171,7 +171,7 @@ final class PeerConnection implements Leading.Led {
 
     private List<Action> endFollowing(ContentId content, Follow.Wish why) {
         followers.remove(content);
-        if (!session.isFollowedByThem(content)) outbox.unfollowed(content);
+        if (!session.isFollowedByThem(content)) outbox.news().unfollowed(content);
         return session.unfollow(content, why);
     }
 
@@ -291,7 +291,7 @@ final class PeerConnection implements Leading.Led {
      */
     void tellHeldMore(ContentId content, List<ChunkIndex> chunks, long pauseNanos) {
         run(() -> {
-            if (session.isFollowedByThem(content)) outbox.addHeldMore(content, chunks, pauseNanos);
+            if (session.isFollowedByThem(content)) outbox.news().addHeldMore(content, chunks, pauseNanos);
             return List.of();
         });
     }
@@ -326,7 +326,7 @@ final class PeerConnection implements Leading.Led {
     @Override
     public void tellHeld(ContentId content) {
         run(() -> {
-            if (session.isFollowedByThem(content)) outbox.addHeld(content);
+            if (session.isFollowedByThem(content)) outbox.news().addHeld(content);
             return List.of();
         });
     }
@@ -436,15 +436,16 @@ final class PeerConnection implements Leading.Led {
                 }
                 case Action.TakeLaneOffer(LaneOffer offer) -> takeOffer(offer);
                 case Action.EndLane(int number) -> lane.ended(number);
-                case Action.AnnounceHeld(ContentId content) -> outbox.addHeld(content);
+                case Action.AnnounceHeld(ContentId content) -> outbox.news().addHeld(content);
                 case Action.TellHeld(ContentId content, ChunkSet held) -> {
-                    boolean hasLostSome = outbox.theyHold(content, held);
-                    if (hasLostSome && session.isFollowedByThem(content)) outbox.addHeld(content);
+                    boolean hasLostSome = outbox.news().theyHold(content, held);
+                    if (hasLostSome && session.isFollowedByThem(content))
+                        outbox.news().addHeld(content);
                 }
                 case Action.TellHeldMore(ContentId content, List<ChunkIndex> chunks) ->
-                    outbox.theyHoldMore(content, chunks);
+                    outbox.news().theyHoldMore(content, chunks);
                 case Action.TellUnfollowed(ContentId content, Follow.Wish _) -> {
-                    if (followers.of(content).isEmpty()) outbox.unfollowed(content);
+                    if (followers.of(content).isEmpty()) outbox.news().unfollowed(content);
                 }
                 case Action.Close close -> end(close);
                 default -> {} // delivered by the reader

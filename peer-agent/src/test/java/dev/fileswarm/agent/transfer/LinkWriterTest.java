@@ -90,7 +90,7 @@ class LinkWriterTest {
     }
 
     private void holds(int chunk, Duration pause) {
-        outbox.addHeldMore(CONTENT, List.of(new ChunkIndex(chunk)), pause.toNanos());
+        outbox.news().addHeldMore(CONTENT, List.of(new ChunkIndex(chunk)), pause.toNanos());
     }
 
     /** A thread that is signalled queues for the lock at once. */

@@ -43,11 +43,11 @@ class OutboxTest {
         hold(5);
         hold(4);
 
-        assertThat(outbox.nanosToNews(40)).isEqualTo(60);
+        assertThat(outbox.news().nanosToDue(40)).isEqualTo(60);
         assertThat(outbox.hasWork(99)).isFalse();
         assertThat(outbox.next(99)).isNull();
         assertThat(outbox.next(100)).isEqualTo(news(4, 5));
-        assertThat(outbox.nanosToNews(100)).isEqualTo(Long.MAX_VALUE);
+        assertThat(outbox.news().nanosToDue(100)).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
@@ -67,26 +67,26 @@ class OutboxTest {
         outbox.add(new Ping(1));
 
         assertThat(outbox.next(1)).isEqualTo(new Outbox.Work.Frames(List.of(new Ping(1))));
-        outbox.addHeld(CONTENT);
+        outbox.news().addHeld(CONTENT);
         assertThat(outbox.next(2)).isEqualTo(new Outbox.Work.TellHeld(CONTENT));
         assertThat(outbox.next(3)).isNull();
     }
 
     @Test
     void what_the_other_side_holds_too_is_no_news_to_it() {
-        outbox.theyHold(CONTENT, chunks(3));
+        outbox.news().theyHold(CONTENT, chunks(3));
         hold(3);
         assertThat(outbox.hasWork(0)).isFalse();
 
         hold(4);
         hold(5);
-        outbox.theyHoldMore(CONTENT, List.of(new ChunkIndex(4)));
+        outbox.news().theyHoldMore(CONTENT, List.of(new ChunkIndex(4)));
         assertThat(outbox.next(0)).isEqualTo(news(5));
     }
 
     @Test
     void who_holds_everything_is_told_all_since_it_may_lead() {
-        outbox.theyHold(CONTENT, ChunkSet.all(CONTENT.layout().chunkCount()));
+        outbox.news().theyHold(CONTENT, ChunkSet.all(CONTENT.layout().chunkCount()));
         hold(3);
 
         assertThat(outbox.next(0)).isEqualTo(news(3));
@@ -94,16 +94,16 @@ class OutboxTest {
 
     @Test
     void who_has_lost_a_chunk_may_not_know_that_it_is_held_here() {
-        assertThat(outbox.theyHold(CONTENT, chunks(3, 4))).isFalse();
-        assertThat(outbox.theyHold(CONTENT, chunks(3, 4, 5))).isFalse();
+        assertThat(outbox.news().theyHold(CONTENT, chunks(3, 4))).isFalse();
+        assertThat(outbox.news().theyHold(CONTENT, chunks(3, 4, 5))).isFalse();
 
-        assertThat(outbox.theyHold(CONTENT, chunks(4, 5))).isTrue();
+        assertThat(outbox.news().theyHold(CONTENT, chunks(4, 5))).isTrue();
     }
 
     @Test
     void what_the_other_side_holds_is_forgotten_with_the_content() {
-        outbox.theyHold(CONTENT, chunks(3));
-        outbox.unfollowed(CONTENT);
+        outbox.news().theyHold(CONTENT, chunks(3));
+        outbox.news().unfollowed(CONTENT);
         hold(3);
 
         assertThat(outbox.next(0)).isEqualTo(news(3));
@@ -116,7 +116,7 @@ class OutboxTest {
     }
 
     private void hold(int chunk) {
-        outbox.addHeldMore(CONTENT, List.of(new ChunkIndex(chunk)), PAUSE_NANOS);
+        outbox.news().addHeldMore(CONTENT, List.of(new ChunkIndex(chunk)), PAUSE_NANOS);
     }
 
     private static Outbox.Work news(int... chunks) {

@@ -202,13 +202,13 @@ public final class SimulatedEnd implements Leading.Led {
 
     public void tellHeldMore(ContentId content, List<ChunkIndex> chunks) {
         if (!session.isFollowedByThem(content)) return;
-        outbox.addHeldMore(content, chunks, NewsPause.nanos(host.linkCount()));
+        outbox.news().addHeldMore(content, chunks, NewsPause.nanos(host.linkCount()));
         wakeForNews();
     }
 
     private void wakeForNews() {
         if (isWaitingToTell) return;
-        long pauseNanos = outbox.nanosToNews(host.nowNanos());
+        long pauseNanos = outbox.news().nanosToDue(host.nowNanos());
         if (pauseNanos == 0) {
             line.run();
             return;
@@ -223,7 +223,7 @@ public final class SimulatedEnd implements Leading.Led {
     @Override
     public void tellHeld(ContentId content) {
         if (!session.isFollowedByThem(content)) return;
-        outbox.addHeld(content);
+        outbox.news().addHeld(content);
         line.run();
     }
 
@@ -328,7 +328,7 @@ public final class SimulatedEnd implements Leading.Led {
                 case Action.ServeHashes(HashesRequest request) -> serve(new ServeJob.OfHashes(request));
                 case Action.StopServing(int request) -> outbox.dropJob(request);
                 case Action.AnnounceHeld(ContentId content) -> {
-                    outbox.addHeld(content);
+                    outbox.news().addHeld(content);
                     line.run();
                     host.followed(this, content);
                 }
@@ -337,11 +337,11 @@ public final class SimulatedEnd implements Leading.Led {
                 case Action.TellUnfollowed(ContentId content, Follow.Wish _) -> host.unfollowed(this, content);
                 case Action.Opened opened -> open(opened);
                 case Action.TellHeld(ContentId content, ChunkSet held) -> {
-                    if (outbox.theyHold(content, held)) tellHeld(content);
+                    if (outbox.news().theyHold(content, held)) tellHeld(content);
                     tell(content, follower -> follower.holds(held));
                 }
                 case Action.TellHeldMore(ContentId content, List<ChunkIndex> chunks) -> {
-                    outbox.theyHoldMore(content, chunks);
+                    outbox.news().theyHoldMore(content, chunks);
                     tell(content, follower -> follower.holdsMore(chunks));
                 }
                 case Action.GiveBlocks got ->
