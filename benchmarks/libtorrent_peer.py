@@ -8,21 +8,14 @@ line, {"accepted" and "verified": when on the monotonic clock, "bytes", "twice",
 Ends with its input; what it holds it serves.
 """
 import json
-import os
 import sys
 import time
 
 import libtorrent as lt
 
+from libtorrent_transfer import make_torrent, offer, parameters
+
 PORT = 6881
-
-
-def torrent(path):
-    storage = lt.file_storage()
-    lt.add_files(storage, path)
-    made = lt.create_torrent(storage, 0, 64)  # 64: version 2 only
-    lt.set_piece_hashes(made, os.path.dirname(path))
-    return lt.torrent_info(lt.bdecode(lt.bencode(made.generate())))
 
 
 def main():
@@ -32,24 +25,14 @@ def main():
         "enable_natpmp": False, "enable_outgoing_utp": False, "enable_incoming_utp": False, "out_enc_policy": 2, "in_enc_policy": 2,
         "allow_multiple_connections_per_ip": True, "alert_mask": 0, "connection_speed": 100, "unchoke_slots_limit": -1,
     })
-    infos = {path: torrent(path) for path in files}
-
-    def add(path, seeds):
-        added = lt.add_torrent_params()
-        added.ti = infos[path]
-        added.save_path = folder
-        added.flags &= ~(lt.torrent_flags.auto_managed | lt.torrent_flags.paused)
-        if seeds:
-            added.flags |= lt.torrent_flags.seed_mode
-        return session.add_torrent(added)
-
+    torrents = {path: make_torrent(path) for path in files}
     if role == "seed":
         for path in files:
-            add(path, True)
+            offer(session, torrents[path], folder)
     print("ready", flush=True)
     for line in sys.stdin:
         asked = json.loads(line)
-        handle = add(asked["file"], False)
+        handle = session.add_torrent(parameters(torrents[asked["file"]], folder))
         accepted = time.monotonic()
         for other in asked["peers"]:
             if other != address:

@@ -27,25 +27,31 @@ def session(port):
 def make_torrent(path):
     storage = lt.file_storage()
     lt.add_files(storage, path)
-    torrent = lt.create_torrent(storage, 0, 64)  # 64: version 2 only
+    torrent = lt.create_torrent(storage, 0, lt.create_torrent.v2_only)
     lt.set_piece_hashes(torrent, os.path.dirname(path))
     return lt.bencode(torrent.generate())
 
 
-def parameters(torrent, folder, seed):
+def parameters(torrent, folder):
     added = lt.add_torrent_params()
     added.ti = lt.torrent_info(lt.bdecode(torrent))
     added.save_path = folder
     added.flags &= ~(lt.torrent_flags.auto_managed | lt.torrent_flags.paused)
-    if seed:
-        added.flags |= lt.torrent_flags.seed_mode
     return added
+
+
+def offer(peer, torrent, folder):
+    """Returns when the file is checked, as ours is by `offer`. In libtorrent's seed mode it would be hashed while it is sent."""
+    handle = peer.add_torrent(parameters(torrent, folder))
+    while not handle.status().is_seeding:
+        time.sleep(0.01)
+    return handle
 
 
 def seed(torrents, folder, ready, done):
     peer = session(0)
     for torrent in torrents:
-        peer.add_torrent(parameters(torrent, folder, True))
+        offer(peer, torrent, folder)
     ready.put(peer.listen_port())
     done.wait()
 
@@ -59,7 +65,7 @@ def processor_seconds(pids):
 
 
 def fetch(peer, torrent, into, ports):
-    handle = peer.add_torrent(parameters(torrent, into, False))
+    handle = peer.add_torrent(parameters(torrent, into))
     while str(handle.status().state) not in ("downloading",):
         time.sleep(0.01)
     started = time.monotonic()

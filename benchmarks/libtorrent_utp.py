@@ -13,7 +13,7 @@ import time
 
 import libtorrent as lt
 
-from libtorrent_transfer import make_torrent, parameters
+from libtorrent_transfer import make_torrent, offer, parameters
 
 CLONE_NEWNET = 0x40000000
 
@@ -38,7 +38,7 @@ def session(address, port):
 def seed(torrent, folder, namespace, address, ready, done):
     enter(namespace)
     peer = session(address, 6881)
-    peer.add_torrent(parameters(torrent, folder, True))
+    offer(peer, torrent, folder)
     ready.set()
     done.wait()
 
@@ -54,7 +54,7 @@ def main():
     time.sleep(1)
     enter(space)
     peer = session(address, 6881)
-    handle = peer.add_torrent(parameters(torrent, folder, False))
+    handle = peer.add_torrent(parameters(torrent, folder))
     while str(handle.status().state) != "downloading":
         time.sleep(0.01)
     started = time.monotonic()
