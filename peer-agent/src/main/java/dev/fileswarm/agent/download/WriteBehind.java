@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -15,11 +16,18 @@ import java.util.function.Consumer;
  * so a single link would otherwise keep one processor busy and the others idle.
  *
  * <p>Work is done in the order in which it came, one piece at a time, by a virtual thread that ends when there is none. What
- * waits is bounded, so a slow disk still holds back the socket.
+ * waits is bounded, so a slow disk still holds back the socket. A reader that has time to spare, as one of many in a swarm has,
+ * does the work itself, which saves the copy and the thread.
  */
 final class WriteBehind {
-    /** Four of the largest frames: enough that neither side waits for the other's hiccups. */
-    private static final int MAX_WAITING_BYTES = 1 << 20;
+    /** What may wait for any link: four of the largest frames. */
+    private static final int OWN_BYTES = 1 << 20;
+
+    /**
+     * What may wait beyond that, for all links together. A thread that has lost its processor is without one for some milliseconds, and
+     * at a gigabyte a second the other has to have this much room to go on meanwhile.
+     */
+    private static final Semaphore SPARE_BYTES = new Semaphore(6 << 20);
 
     /** For layouts with tiny chunks. */
     private static final int MAX_WAITING_PIECES = 256;
@@ -30,39 +38,74 @@ final class WriteBehind {
     private static final int POOLED_BYTES = 256 * 1024;
     private static final BlockingQueue<ByteBuffer> IDLE_BUFFERS = new ArrayBlockingQueue<>(32);
 
+    /** Many times what a frame takes to be hashed and written: who had nothing to do for so long has time to spare. */
+    static final long LEISURE_NANOS = 10_000_000L;
+
     private record Piece(ByteBuffer data, int lengthBytes, Consumer<ByteBuffer> work) {}
 
     private final String threadName;
     private final Clock clock;
+    private final Semaphore spareBytes;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progressed = lock.newCondition();
 
     // guarded by lock
     private final Queue<Piece> waiting = new ArrayDeque<>();
-    private int waitingBytes; // with the piece that is being worked on
+    private int waitingBytes; // with the pieces that are being copied and worked on
+    private int borrowedBytes; // of spareBytes
     private boolean isWorking;
+    private long idleSinceNanos;
     private long waitedNanos;
     private long waitingSinceNanos;
     private boolean isWaiting;
 
     WriteBehind(String threadName, Clock clock) {
+        this(threadName, clock, SPARE_BYTES);
+    }
+
+    WriteBehind(String threadName, Clock clock, Semaphore spareBytes) {
+        this.spareBytes = spareBytes;
         this.threadName = threadName;
         this.clock = clock;
+        this.idleSinceNanos = clock.nanos();
     }
 
     /**
-     * Copies the data and has the copy worked on; waits while too much is ahead of it.
+     * Has the data, or a copy of it, worked on; waits while too much is ahead of it.
      *
      * @param work throws nothing; the buffer is its until it returns
      */
     void put(ByteBuffer data, Consumer<ByteBuffer> work) {
+        if (beginAtLeisure()) {
+            try {
+                work.accept(data.duplicate());
+            } finally {
+                workOff();
+            }
+        } else {
+            handOver(data, work);
+        }
+    }
+
+    /** @return whether the caller is at work now */
+    private boolean beginAtLeisure() {
+        lock.lock();
+        try {
+            if (isWorking || clock.nanos() - idleSinceNanos < LEISURE_NANOS) return false;
+            isWorking = true;
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void handOver(ByteBuffer data, Consumer<ByteBuffer> work) {
         int lengthBytes = data.remaining();
-        awaitRoomFor(lengthBytes);
+        reserve(lengthBytes);
         Piece piece = new Piece(copyOf(data), lengthBytes, work);
         lock.lock();
         try {
             waiting.add(piece);
-            waitingBytes += lengthBytes;
             if (isWorking) return;
             isWorking = true;
         } finally {
@@ -90,13 +133,13 @@ final class WriteBehind {
         }
     }
 
-    private void awaitRoomFor(int lengthBytes) {
+    private void reserve(int lengthBytes) {
         lock.lock();
         try {
-            if (hasRoomFor(lengthBytes)) return;
+            if (tryReserve(lengthBytes)) return;
             isWaiting = true;
             waitingSinceNanos = clock.nanos();
-            while (!hasRoomFor(lengthBytes)) progressed.awaitUninterruptibly();
+            while (!tryReserve(lengthBytes)) progressed.awaitUninterruptibly();
             waitedNanos += clock.nanos() - waitingSinceNanos;
             isWaiting = false;
         } finally {
@@ -104,9 +147,22 @@ final class WriteBehind {
         }
     }
 
-    private boolean hasRoomFor(int lengthBytes) {
-        return waiting.isEmpty()
-                || waitingBytes + lengthBytes <= MAX_WAITING_BYTES && waiting.size() < MAX_WAITING_PIECES;
+    private boolean tryReserve(int lengthBytes) {
+        if (waiting.size() >= MAX_WAITING_PIECES) return false;
+        int lackingBytes = waitingBytes + lengthBytes - OWN_BYTES - borrowedBytes;
+        if (lackingBytes > 0 && !waiting.isEmpty()) {
+            if (!spareBytes.tryAcquire(lackingBytes)) return false;
+            borrowedBytes += lackingBytes;
+        }
+        waitingBytes += lengthBytes;
+        return true;
+    }
+
+    private void release(int lengthBytes) {
+        int returnedBytes = Math.min(borrowedBytes, lengthBytes);
+        waitingBytes -= lengthBytes;
+        borrowedBytes -= returnedBytes;
+        spareBytes.release(returnedBytes);
     }
 
     /** How long the reader of the link has waited in all, up to now. */
@@ -133,9 +189,12 @@ final class WriteBehind {
     private Piece next(int doneBytes) {
         lock.lock();
         try {
-            waitingBytes -= doneBytes;
+            release(doneBytes);
             Piece piece = waiting.poll();
-            if (piece == null) isWorking = false;
+            if (piece == null) {
+                isWorking = false;
+                idleSinceNanos = clock.nanos();
+            }
             progressed.signalAll();
             return piece;
         } finally {

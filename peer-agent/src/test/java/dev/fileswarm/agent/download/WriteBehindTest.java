@@ -3,19 +3,49 @@ package dev.fileswarm.agent.download;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.transfer.Await;
 import java.nio.ByteBuffer;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class WriteBehindTest {
     private static final int FRAME_BYTES = 256 * 1024;
 
-    private final WriteBehind behind = new WriteBehind("test-blocks", Clock.system());
+    private volatile long nowNanos;
+    private final Clock clock = new Clock() {
+        @Override
+        public long nanos() {
+            return nowNanos;
+        }
+
+        @Override
+        public Instant now() {
+            return Instant.EPOCH.plusNanos(nowNanos);
+        }
+    };
+    private final Semaphore spareBytes = new Semaphore(2 * FRAME_BYTES);
+    private final WriteBehind behind = new WriteBehind("test-blocks", clock, spareBytes);
+
+    @Test
+    void who_had_nothing_to_do_works_itself_and_hands_over_what_follows_at_once() {
+        List<Thread> workers = Collections.synchronizedList(new ArrayList<>());
+        nowNanos = WriteBehind.LEISURE_NANOS;
+
+        behind.put(ByteBuffer.allocate(4), _ -> {
+            assertThat(behind.isBusy()).isTrue();
+            workers.add(Thread.currentThread());
+        });
+        behind.put(ByteBuffer.allocate(4), _ -> workers.add(Thread.currentThread()));
+        behind.drain();
+
+        assertThat(workers).hasSize(2).startsWith(Thread.currentThread()).doesNotHaveDuplicates();
+    }
 
     @Test
     void pieces_are_worked_on_in_the_order_in_which_they_came() {
@@ -49,25 +79,37 @@ class WriteBehindTest {
     }
 
     @Test
-    void a_slow_disk_holds_back_whoever_puts() throws InterruptedException {
+    void a_slow_disk_holds_back_whoever_has_used_its_own_room_and_what_all_have_to_spare() throws InterruptedException {
+        WriteBehind other = new WriteBehind("other-blocks", clock, spareBytes);
         CountDownLatch disk = new CountDownLatch(1);
-        CountDownLatch allPut = new CountDownLatch(1);
-        List<Integer> put = Collections.synchronizedList(new ArrayList<>());
+        AtomicInteger put = new AtomicInteger();
 
+        Thread first = putUntilHeldBack(behind, disk, put);
+        assertThat(put).hasValue(4 + 2);
+        Thread second = putUntilHeldBack(other, disk, put);
+        assertThat(put).hasValue(4 + 2 + 4);
+
+        disk.countDown();
+        first.join();
+        second.join();
+        behind.drain();
+        other.drain();
+        assertThat(put).hasValue(16);
+        assertThat(spareBytes.availablePermits()).isEqualTo(2 * FRAME_BYTES);
+    }
+
+    private Thread putUntilHeldBack(WriteBehind link, CountDownLatch disk, AtomicInteger put) {
         Thread reader = Thread.ofVirtual().start(() -> {
             for (int number = 0; number < 8; number++) {
-                behind.put(ByteBuffer.allocate(FRAME_BYTES), data -> awaitQuietly(disk));
-                put.add(number);
+                link.put(ByteBuffer.allocate(FRAME_BYTES), _ -> awaitQuietly(disk));
+                put.incrementAndGet();
             }
-            allPut.countDown();
         });
-
-        assertThat(allPut.await(200, TimeUnit.MILLISECONDS)).isFalse();
-        assertThat(put).hasSizeLessThanOrEqualTo(5);
-        disk.countDown();
-        assertThat(reader.join(Duration.ofSeconds(20))).isTrue();
-        behind.drain();
-        assertThat(put).hasSize(8);
+        Await.until(() -> {
+            nowNanos++;
+            return link.waitedNanos() > 0;
+        });
+        return reader;
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
