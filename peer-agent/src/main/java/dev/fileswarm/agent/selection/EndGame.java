@@ -12,12 +12,20 @@ final class EndGame {
     /** Repeated runs that one peer is asked for at a time. */
     static final int MAX_COPIES = 2;
 
+    /**
+     * Among many, what was asked for is mostly in the sender's socket already, where no CANCEL reaches it, and a peer that is idle towards
+     * this one is not towards the others. A second copy then holds up everybody's last chunks: it has to be so much sooner than one that
+     * is on its way.
+     */
+    private static final double AMONG_MANY_LEAD_SECONDS = 2;
+
     private final PeerQueue idle;
     private final int maxBlocks;
     private final boolean isFrontFirst;
     private final long nowNanos;
     private final double idleBlockSeconds;
-    private final double idleStartSeconds;
+    private final double idleFreeSeconds;
+    private final double leadSeconds;
 
     private OpenAsk best;
     private BlockRun bestRun;
@@ -34,12 +42,16 @@ final class EndGame {
         this.nowNanos = nowNanos;
         double rate = idle.expectedBytesPerSecond(nowNanos);
         this.idleBlockSeconds = ChunkLayout.BLOCK_BYTES / rate;
-        this.idleStartSeconds = leadSeconds + idle.expectedLatencySeconds() + idle.owedBytes() / rate;
+        this.leadSeconds = leadSeconds;
+        this.idleFreeSeconds = idle.expectedLatencySeconds() + idle.owedBytes() / rate;
     }
 
     void consider(Collection<PeerQueue> peers) {
+        boolean isAmongMany = peers.size() >= QueueDepth.MANY_PEERS && !idle.isLed();
         for (PeerQueue peer : peers) {
-            if (peer != idle && !peer.asks.isEmpty()) considerQueueOf(peer);
+            if (peer == idle || peer.asks.isEmpty()) continue;
+            double leastLeadSeconds = isAmongMany && peer.isDelivering(nowNanos) ? AMONG_MANY_LEAD_SECONDS : 0;
+            considerQueueOf(peer, idleFreeSeconds + Math.max(leadSeconds, leastLeadSeconds));
         }
     }
 
@@ -53,7 +65,7 @@ final class EndGame {
         return bestRun;
     }
 
-    private void considerQueueOf(PeerQueue owing) {
+    private void considerQueueOf(PeerQueue owing, double idleStartSeconds) {
         double rate = owing.expectedBytesPerSecond(nowNanos);
         double owingBlockSeconds = ChunkLayout.BLOCK_BYTES / rate;
         if (owing.owedBytes() / rate <= idleStartSeconds) return; // all of it comes before the idle one could begin
@@ -62,7 +74,7 @@ final class EndGame {
             double finishSeconds = startSeconds + ask.owedBytes() / rate;
             if (canRepeat(ask)) {
                 BlockRun missing = ask.lastMissing();
-                int blocks = blocksToRepeat(missing.blockCount(), startSeconds, owingBlockSeconds);
+                int blocks = blocksToRepeat(missing.blockCount(), startSeconds - idleStartSeconds, owingBlockSeconds);
                 if (blocks > 0 && isBetter(ask, finishSeconds)) {
                     best = ask;
                     bestRun = new BlockRun(missing.chunk(), missing.endBlock() - blocks, blocks);
@@ -74,12 +86,13 @@ final class EndGame {
     }
 
     /**
-     * So many of the missing blocks that both finish together: start + (missing - n) · owing = idleStart + n · idle, solved
+     * So many of the missing blocks that both finish together: later + (missing - n) · owing = n · idle, solved
      * for n.
+     *
+     * @param laterSeconds how long after the idle peer the owing one begins with them
      */
-    private int blocksToRepeat(int missing, double startSeconds, double owingBlockSeconds) {
-        double blocks = (startSeconds - idleStartSeconds + missing * owingBlockSeconds)
-                / (idleBlockSeconds + owingBlockSeconds);
+    private int blocksToRepeat(int missing, double laterSeconds, double owingBlockSeconds) {
+        double blocks = (laterSeconds + missing * owingBlockSeconds) / (idleBlockSeconds + owingBlockSeconds);
         return (int) Math.min(Math.round(blocks), Math.min(missing, maxBlocks));
     }
 

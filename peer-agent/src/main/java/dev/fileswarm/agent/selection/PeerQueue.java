@@ -189,6 +189,11 @@ final class PeerQueue {
         return probing || isDoubted || !measured && !asks.isEmpty() && nowNanos - quietSinceNanos > DOUBT_NANOS;
     }
 
+    /** Whether it has given something, and has not been silent for long about what it owes. */
+    boolean isDelivering(long nowNanos) {
+        return measured && !isDoubtful(nowNanos) && nowNanos - quietSinceNanos <= DOUBT_NANOS;
+    }
+
     /** It was asked for what another owed, and gave nothing: it is no help until it has given something. */
     void doubted() {
         isDoubted = true;

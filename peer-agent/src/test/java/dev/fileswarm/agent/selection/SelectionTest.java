@@ -243,6 +243,28 @@ class SelectionTest {
     }
 
     @Test
+    void among_many_what_is_on_its_way_is_repeated_only_once_its_sender_falls_silent() {
+        assertThat(repeatedAmong(2, SECOND / 10)).isNotEmpty();
+        assertThat(repeatedAmong(QueueDepth.MANY_PEERS, SECOND / 10)).isEmpty();
+        assertThat(repeatedAmong(QueueDepth.MANY_PEERS, SECOND + SECOND / 10)).isNotEmpty();
+    }
+
+    /** What a second holder is asked for, some time after the first has given the beginning of the only chunk. */
+    private static List<Step.Ask> repeatedAmong(int peers, long silenceNanos) {
+        Selection selection = rarestFirst(ChunkLayout.standard(256 * KIB), 1);
+        join(selection, ANN, ChunkSet.all(1));
+        long nowNanos = 0;
+        for (Step.Ask ask : asks(selection.next(0)).subList(0, 2)) {
+            BlockRun run = ask.run();
+            nowNanos += SECOND / 5;
+            selection.received(ANN, ask.ask(), run, blocks(run.firstBlock(), run.endBlock()), nowNanos);
+        }
+        join(selection, BOB, ChunkSet.all(1));
+        for (int more = 2; more < peers; more++) join(selection, new PeerName("peer" + more), ChunkSet.none(1));
+        return asks(selection.next(nowNanos + silenceNanos));
+    }
+
+    @Test
     void what_only_a_copy_asks_for_any_more_is_asked_from_another_when_it_does_not_come() {
         Selection selection = rarestFirst(ChunkLayout.standard(16 * KIB), 1);
         join(selection, ANN, ChunkSet.all(1));
