@@ -6,6 +6,9 @@ package dev.fileswarm.agent.download;
  */
 final class FindPause {
     private static final int ENOUGH_LINKED = 4;
+    /** Who has so many links and hears of nobody new knows the swarm; whoever joins it later calls. */
+    private static final int SETTLED_LINKED = 8;
+
     private static final int MANY_LINKED = 20;
     private static final long SECOND = 1_000_000_000L;
     /** A fresh file's swarm grows by the tenth of a second: whoever comes first knows of nobody but its holder. */
@@ -13,6 +16,7 @@ final class FindPause {
 
     private static final long NANOS = 3 * SECOND;
     private static final long WITH_MANY_NANOS = 2 * SECOND;
+    private static final long SETTLED_NANOS = 4 * SECOND;
     private static final long WITH_ENOUGH_NANOS = 15 * SECOND;
 
     /** So long nobody new was found, and nobody came or went. */
@@ -21,6 +25,7 @@ final class FindPause {
     private static final long WHILE_QUIET_NANOS = 25 * SECOND;
 
     private boolean isAsking;
+    private boolean isSettled;
     private long nextNanos;
     private long pauseNanos = FIRST_NANOS;
     private int lastLinked;
@@ -46,6 +51,8 @@ final class FindPause {
         isAsking = false;
         if (isNews || linked != lastLinked) lastChangeNanos = nowNanos;
         lastLinked = linked;
+        isSettled = !isNews && linked >= SETTLED_LINKED;
+        if (isSettled) pauseNanos = Math.max(pauseNanos, SETTLED_NANOS);
         long longestNanos = longestNanos(linked, nowNanos);
         long leastNanos = linked >= MANY_LINKED ? WITH_MANY_NANOS : 0;
         if (linked >= Sources.MAX_LINKED) leastNanos = longestNanos;
@@ -60,6 +67,7 @@ final class FindPause {
 
     /** The first chunk is here. Those who began when this did are likely to hold something now, too. */
     void holdsFirst(long nowNanos) {
+        if (isSettled) return;
         lastChangeNanos = nowNanos;
         pauseNanos = FIRST_NANOS;
         within(FIRST_NANOS, nowNanos);

@@ -84,7 +84,9 @@ final class Sources {
     }
 
     void found(List<Source> sources, long nowNanos) {
-        boolean isNews = sources.stream().anyMatch(source -> !candidates.containsKey(source.name()));
+        boolean isNews = sources.stream()
+                .map(Source::name)
+                .anyMatch(name -> !candidates.containsKey(name) && !linked.contains(name));
         trackerTrouble = "";
         findPause.answered(linked.size(), isNews, nowNanos);
         answers++;
@@ -158,8 +160,14 @@ final class Sources {
 
     /** Whether somebody could be dialled if fewer were linked. */
     boolean wantsRoom(long nowNanos) {
-        return linked.size() >= MAX_LINKED
-                && candidates.values().stream().anyMatch(candidate -> isDue(candidate, nowNanos));
+        return linked.size() >= MAX_LINKED && isAnyDue(nowNanos);
+    }
+
+    private boolean isAnyDue(long nowNanos) {
+        for (Candidate candidate : candidates.values()) {
+            if (isDue(candidate, nowNanos)) return true;
+        }
+        return false;
     }
 
     private boolean isDue(Candidate candidate, long nowNanos) {
@@ -193,7 +201,7 @@ final class Sources {
     void next(ChunkSet missing, long nowNanos, List<DownloadAction> actions) {
         if (findPause.ask(nowNanos)) actions.add(new DownloadAction.FindSources(missing.copy()));
         int places = placesToDial(nowNanos);
-        if (places <= 0) return;
+        if (places <= 0 || !isAnyDue(nowNanos)) return;
         List<Candidate> due = candidates.values().stream()
                 .filter(candidate -> isDue(candidate, nowNanos))
                 .sorted(NEWEST_FIRST)

@@ -54,6 +54,17 @@ class SourcesTest {
         assertThat(findsUnanswered(3_600, 3_660)).isBetween(19, 21);
     }
 
+    @Test
+    void leaves_the_tracker_alone_once_all_whom_it_names_are_linked_and_they_are_many() {
+        next(sources, 0);
+        IntStream.range(0, 8).forEach(i -> sources.linked(new PeerName("peer" + i)));
+        sources.found(peers(0, 8), 0);
+        sources.holdsFirst(0);
+
+        assertThat(finds(sources, 4 * SECOND - 1)).isZero();
+        assertThat(finds(sources, 4 * SECOND)).isEqualTo(1);
+    }
+
     /** How often it asks between two seconds where every answer names nobody. */
     private int findsUnanswered(int from, int to) {
         int count = 0;
