@@ -94,6 +94,11 @@ final class ConnectionLane {
         };
     }
 
+    /** A content is followed where none was. */
+    void resumed() {
+        choice.resumed(connection.nowNanos());
+    }
+
     /** Blocks came, over the lane or over the link. Called without the lock. */
     void came(int bytes, boolean onLane) {
         lock.lock();

@@ -38,6 +38,10 @@ final class Followers {
         return Optional.ofNullable(followed.get(content));
     }
 
+    boolean isEmpty() {
+        return followed.isEmpty();
+    }
+
     void remove(ContentId content) {
         followed.remove(content);
     }

@@ -32,6 +32,7 @@ final class LaneChoice {
     private Phase phase = Phase.TRYING_TCP;
     private boolean isLane; // what is chosen
     private long startNanos;
+    private long lastNanos; // when blocks last came that count
     private boolean hasStarted;
     private long bytes;
     private double tcpBytesPerSecond;
@@ -43,6 +44,7 @@ final class LaneChoice {
      */
     boolean came(boolean onLane, int count, long nowNanos) {
         if (phase != (onLane ? Phase.TRYING_LANE : Phase.TRYING_TCP)) return false;
+        lastNanos = nowNanos;
         if (!hasStarted) {
             hasStarted = true;
             startNanos = nowNanos;
@@ -63,6 +65,12 @@ final class LaneChoice {
             choose(bytesPerSecond > WORTH_IT * tcpBytesPerSecond);
         }
         return phase == Phase.MEASURING_LINK;
+    }
+
+    /** Something is wanted again: the time in which nothing was says nothing about a transport. */
+    void resumed(long nowNanos) {
+        startNanos += nowNanos - lastNanos;
+        lastNanos = nowNanos;
     }
 
     /** @param leastRttNanos the link's shortest round trip, if it is known */

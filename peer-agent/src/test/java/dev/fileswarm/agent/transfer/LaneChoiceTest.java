@@ -28,6 +28,18 @@ class LaneChoiceTest {
     }
 
     @Test
+    void the_pause_between_two_downloads_does_not_make_tcp_seem_slow() {
+        comes(false, 100, 2_000);
+        nowNanos += 60_000 * MILLI;
+        choice.resumed(nowNanos);
+        comes(false, 100, 1_200);
+
+        comes(true, 50, 3_200);
+
+        assertThat(choice.wantsLane()).isFalse();
+    }
+
+    @Test
     void a_lane_that_is_faster_is_kept() {
         comes(false, 100, 3_200);
         choice.saw(50 * MILLI);
