@@ -57,7 +57,7 @@ final class FetchReporter implements DownloadListener, AutoCloseable {
     @Override
     public void verified(ChunkIndex chunk) {
         hasNewChunks.set(true);
-        sharing.verified(part.content(), List.of(chunk));
+        sharing.verified(part.content(), chunk);
     }
 
     @Override

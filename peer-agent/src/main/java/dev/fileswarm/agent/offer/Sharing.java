@@ -10,7 +10,6 @@ import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.tracker.Announcer;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.transfer.PeerPool;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,9 +56,9 @@ public final class Sharing implements LibraryListener {
         announcer.hold(content, chunks);
     }
 
-    /** Tells linked peers that chunks were verified. */
-    public void verified(ContentId content, List<ChunkIndex> chunks) {
-        pool.chunksVerified(content, chunks);
+    /** Tells linked peers that a chunk was verified. */
+    public void verified(ContentId content, ChunkIndex chunk) {
+        pool.chunkVerified(content, chunk);
     }
 
     @Override

@@ -56,7 +56,7 @@ final class LinkWriter {
      * thread costs far more than looking.
      */
     void wake() {
-        if (outbox.hasWork(clock.nanos()) || outbox.news().isWaiting() && !awaitsNews) hasWork.signal();
+        if (outbox.hasWork(clock.nanos()) || outbox.news().isPressing() && !awaitsNews) hasWork.signal();
     }
 
     /** Whether this link may be served with one more job: it has an upload slot now. The lock is held. */
@@ -141,7 +141,7 @@ final class LinkWriter {
         try {
             while (!outbox.hasWork(clock.nanos())) {
                 leaveSlotLocked(); // each time: the request that woke it may have been withdrawn since
-                awaitsNews = outbox.news().isWaiting();
+                awaitsNews = outbox.news().isPressing();
                 if (awaitsNews) hasWork.awaitNanos(outbox.news().nanosToDue(clock.nanos()));
                 else hasWork.await();
             }

@@ -13,6 +13,11 @@ final class NewsPause {
 
     private NewsPause() {}
 
+    /** Whether those who are linked here are likely to be linked with each other, so that news of common chunks may wait. */
+    static boolean isHeardByAll(int links) {
+        return links <= UploadSlots.SMALL_SWARM;
+    }
+
     static long nanos(int links) {
         return Math.min(MAX_NANOS, links * NANOS_A_LINK);
     }

@@ -147,6 +147,7 @@ final class PeerConnection implements Leading.Led {
         lock.lock();
         try {
             if (!session.isClosed()) {
+                if (followers.isEmpty()) lane.resumed();
                 if (followers.put(content, new Following(follower, choice))) {
                     queue(session.unfollow(content, Follow.Wish.DONE)); // whoever followed before does no more
                 }
@@ -284,16 +285,32 @@ final class PeerConnection implements Leading.Led {
         run(() -> session.sayPrivately(said));
     }
 
+    /** Whether the other side fetches the content, and has told that it holds the chunk. */
+    boolean hasFetched(ContentId content, ChunkIndex chunk) {
+        lock.lock();
+        try {
+            return outbox.news().isFetchedByThem(content, chunk);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
-     * Tells the other side, if it wants to know, of chunks that are held in addition.
+     * Tells the other side, if it wants to know, of a chunk that is held in addition.
      *
+     * @param isCommon see {@link News}
      * @param pauseNanos the least time between two times of telling
      */
-    void tellHeldMore(ContentId content, List<ChunkIndex> chunks, long pauseNanos) {
-        run(() -> {
-            if (session.isFollowedByThem(content)) outbox.news().addHeldMore(content, chunks, pauseNanos);
-            return List.of();
-        });
+    void tellHeldMore(ContentId content, ChunkIndex chunk, boolean isCommon, long pauseNanos) {
+        lock.lock();
+        try {
+            if (!session.isFollowedByThem(content)) return;
+            if (isCommon) outbox.news().addCommon(content, chunk, pauseNanos, clock.nanos());
+            else outbox.news().addHeldMore(content, List.of(chunk), pauseNanos);
+            writer.wake();
+        } finally {
+            lock.unlock();
+        }
     }
 
     @Override

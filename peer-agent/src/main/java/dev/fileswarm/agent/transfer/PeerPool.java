@@ -153,11 +153,13 @@ public final class PeerPool implements AutoCloseable {
         return ledger.bytes();
     }
 
-    /** Chunks were verified here: tells the peers that follow the content. */
-    public void chunksVerified(ContentId content, List<ChunkIndex> chunks) {
+    /** A chunk was verified here: tells the peers that follow the content. */
+    public void chunkVerified(ContentId content, ChunkIndex chunk) {
         List<PeerConnection> all = table.all();
         long pauseNanos = NewsPause.nanos(all.size());
-        all.forEach(connection -> connection.tellHeldMore(content, chunks, pauseNanos));
+        boolean isCommon = NewsPause.isHeardByAll(all.size())
+                && all.stream().anyMatch(connection -> connection.hasFetched(content, chunk));
+        for (PeerConnection connection : all) connection.tellHeldMore(content, chunk, isCommon, pauseNanos);
     }
 
     /** What is held of a content changed otherwise, or shrank: tells the peers that follow it. */

@@ -176,7 +176,7 @@ class RunningDownloadTest {
         DownloadListener teller = new DownloadListener() {
             @Override
             public void verified(ChunkIndex chunk) {
-                self.pool.chunksVerified(part.content(), List.of(chunk));
+                self.pool.chunkVerified(part.content(), chunk);
             }
         };
         List<Source> all = Arrays.stream(sources).map(LoopbackPeer::source).toList();

@@ -303,10 +303,15 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
     public void verified(ChunkIndex chunk) {
         verifiedChunks++;
         if (verifiedChunks > held.chunkCount()) throw new AssertionError(name + " verified more than there is");
+        if (SimulatedEnd.isCommon(links.values(), content.id(), chunk)) tell((end, id) -> end.tellCommon(id, chunk));
+        else gatherNews(chunk);
+        announce();
+    }
+
+    private void gatherNews(ChunkIndex chunk) {
         news.add(chunk);
         if (!isTelling) after(Math.max(0, nextNewsNanos - nowNanos()), this::tellNews);
         isTelling = true;
-        announce();
     }
 
     /** All links have the same pause between news, so what is new is gathered once for all of them. */

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.wire.HaveMore;
 import dev.fileswarm.agent.wire.Ping;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
@@ -107,6 +108,44 @@ class OutboxTest {
         hold(3);
 
         assertThat(outbox.next(0)).isEqualTo(news(3));
+    }
+
+    @Test
+    void a_common_chunk_waits_without_a_timer_and_holds_up_no_other_news() {
+        outbox.news().theyHold(CONTENT, chunks());
+        holdCommon(3, 0);
+        holdCommon(4, 50);
+
+        assertThat(outbox.news().isPressing()).isFalse();
+        assertThat(outbox.hasWork(News.COMMON_NANOS - 1)).isFalse();
+        assertThat(outbox.next(News.COMMON_NANOS)).isEqualTo(news(3, 4));
+        hold(5);
+        assertThat(outbox.next(News.COMMON_NANOS)).isEqualTo(news(5));
+    }
+
+    @Test
+    void a_common_chunk_goes_along_with_a_rare_one() {
+        outbox.news().theyHold(CONTENT, chunks());
+        holdCommon(3, 0);
+        hold(4);
+        holdCommon(5, 0);
+
+        assertThat(outbox.next(0)).isEqualTo(news(3, 4, 5));
+    }
+
+    @Test
+    void who_lacks_its_last_chunks_is_told_of_common_ones_at_once() {
+        int count = CONTENT.layout().chunkCount();
+        outbox.news()
+                .theyHold(
+                        CONTENT, chunks(IntStream.range(News.LAST_CHUNKS, count).toArray()));
+        holdCommon(3, 0);
+
+        assertThat(outbox.next(0)).isEqualTo(news(3));
+    }
+
+    private void holdCommon(int chunk, long nowNanos) {
+        outbox.news().addCommon(CONTENT, new ChunkIndex(chunk), PAUSE_NANOS, nowNanos);
     }
 
     private static ChunkSet chunks(int... chunks) {

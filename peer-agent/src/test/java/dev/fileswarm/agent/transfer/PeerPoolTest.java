@@ -10,7 +10,6 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.wire.CloseReason;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +81,7 @@ class PeerPoolTest {
         remote.follow(source.content(), follower);
         assertThat(follower.next()).isEqualTo("holds 2 of 4 chunks");
         source.gain(2);
-        bob.pool.chunksVerified(source.content(), List.of(new ChunkIndex(2)));
+        bob.pool.chunkVerified(source.content(), new ChunkIndex(2));
         assertThat(follower.next()).isEqualTo("holds more [2]");
         source.lose(1);
         bob.pool.holdingChanged(source.content());

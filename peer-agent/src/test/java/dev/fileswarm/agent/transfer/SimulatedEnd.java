@@ -26,6 +26,7 @@ import dev.fileswarm.agent.wire.Request;
 import dev.fileswarm.agent.wire.Suggest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,9 @@ public final class SimulatedEnd implements Leading.Led {
     }
 
     public void tick() {
-        if (!hasEnded) run(session.tick(host.nowNanos()));
+        if (hasEnded) return;
+        wakeForNews();
+        run(session.tick(host.nowNanos()));
     }
 
     /** The next frame that is no blocks, or null; hashes are such. */
@@ -206,6 +209,19 @@ public final class SimulatedEnd implements Leading.Led {
         wakeForNews();
     }
 
+    /** As {@link PeerPool#chunkVerified} judges. */
+    public static boolean isCommon(Collection<SimulatedEnd> links, ContentId content, ChunkIndex chunk) {
+        return NewsPause.isHeardByAll(links.size())
+                && links.stream().anyMatch(end -> end.outbox.news().isFetchedByThem(content, chunk));
+    }
+
+    public void tellCommon(ContentId content, ChunkIndex chunk) {
+        if (!session.isFollowedByThem(content)) return;
+        outbox.news().addCommon(content, chunk, NewsPause.nanos(host.linkCount()), host.nowNanos());
+        wakeForNews();
+    }
+
+    /** As {@link LinkWriter#wake} does. */
     private void wakeForNews() {
         if (isWaitingToTell) return;
         long pauseNanos = outbox.news().nanosToDue(host.nowNanos());
@@ -213,6 +229,7 @@ public final class SimulatedEnd implements Leading.Led {
             line.run();
             return;
         }
+        if (!outbox.news().isPressing()) return;
         isWaitingToTell = true;
         host.after(pauseNanos, () -> {
             isWaitingToTell = false;
