@@ -48,7 +48,7 @@ public final class RunningDownload {
      * Between two turns of the owner, once blocks come. A turn for each event would wake it, a link's writer and the other side's
      * reader a thousand times a second, for one request each, while far more than this time's worth is asked for already.
      */
-    private static final long REST_MILLIS = 8;
+    private static final long REST_NANOS = 8_000_000L;
 
     private static final long PROGRESS_NANOS = 250_000_000L;
     private static final long MEASURE_LIMIT_SECONDS = 5;
@@ -190,6 +190,7 @@ public final class RunningDownload {
         try {
             findPartialChunks();
             startOutput();
+            errands.run("ticks", this::tick);
             end = loop();
         } catch (InterruptedException e) {
             end = new DownloadEnd.Cancelled();
@@ -241,11 +242,24 @@ public final class RunningDownload {
 
     /** Waits for events, a tick at most. */
     private void gather(List<Runnable> batch) throws InterruptedException {
-        if (progress.bytesPerSecond() > 0 && queue.size() < BATCH_EVENTS) Thread.sleep(REST_MILLIS);
-        Runnable first = queue.poll(TICK_MILLIS, TimeUnit.MILLISECONDS);
-        if (first == null) return;
-        batch.add(first);
+        long restedNanos = clock.nanos() + REST_NANOS;
+        batch.add(queue.take());
+        if (progress.bytesPerSecond() > 0 && queue.size() < BATCH_EVENTS) {
+            TimeUnit.NANOSECONDS.sleep(restedNanos - clock.nanos());
+        }
         queue.drainTo(batch, BATCH_EVENTS - 1);
+    }
+
+    /** Cheaper than a limit to each of the owner's waits, for which a timer's thread is woken twice. */
+    private void tick() {
+        try {
+            while (!isOver) {
+                Thread.sleep(TICK_MILLIS);
+                if (queue.isEmpty()) post(() -> {});
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the download is over
+        }
     }
 
     private void publishProgress() {

@@ -52,7 +52,9 @@ public final class MerkleTree {
      * @param nodes 32 bytes each; overwritten
      */
     public static Digest root(byte[] nodes, int count, int fromHeight, int toHeight) {
-        reduce(nodes, count, fromHeight, toHeight, new Sha256());
+        try (BlockHasher hasher = BlockHasher.borrow()) {
+            reduce(nodes, count, fromHeight, toHeight, hasher.sha256());
+        }
         return Digest.of(nodes, 0);
     }
 

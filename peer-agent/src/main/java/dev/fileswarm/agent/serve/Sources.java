@@ -21,12 +21,9 @@ final class Sources {
 
     /** A whole file before a running download. */
     synchronized Optional<ContentSource> find(ContentId content) {
-        Set<? extends ContentSource> whole = filesByContent.getOrDefault(content, Set.of());
-        Set<? extends ContentSource> parts = partsByContent.getOrDefault(content, Set.of());
-        return Optional.ofNullable(
-                whole.isEmpty()
-                        ? parts.stream().findFirst().orElse(null)
-                        : whole.iterator().next());
+        Set<? extends ContentSource> found = filesByContent.get(content);
+        if (found == null) found = partsByContent.get(content);
+        return found == null ? Optional.empty() : Optional.of(found.iterator().next());
     }
 
     /** @return what the path was before */

@@ -56,7 +56,7 @@ record PartOpening(SteadyFile file, PartMap map, PartChunks chunks, Optional<Man
         chunks.trust(trusted);
         ChunkSet unchecked = map.claimed();
         unchecked.removeAll(trusted);
-        resume(layout, map, chunks, trusted, unchecked);
+        if (!map.isFresh() || foundBytes > 0) resume(layout, map, chunks, trusted, unchecked);
         return new PartOpening(file, map, chunks, manifest(content, map), unchecked);
     }
 
