@@ -28,6 +28,7 @@ COPY --from=build /src/peer-agent/target/lib peer-agent/target/lib
 RUN touch tracker-service/target/fileswarm-tracker.jar.original peer-agent/target/fileswarm-agent.jar && \
     FILESWARM_NO_BUILD=1 ./fileswarm train && \
     test -s tracker-service/target/fileswarm-tracker.aot && test -s peer-agent/target/fileswarm-agent.aot && \
+    test -s peer-agent/target/fileswarm-daemon.aot && \
     mkdir -m 700 /data
 
 # Layers from what changes least to what changes most: libraries, then the program, then its cache. Boot's own extraction
@@ -55,7 +56,7 @@ COPY docker/health /opt/fileswarm/health
 COPY --from=trained /opt/fileswarm/peer-agent/target/lib /opt/fileswarm/peer-agent/target/lib
 COPY --from=trained /opt/fileswarm/fileswarm /opt/fileswarm/
 COPY --from=trained /opt/fileswarm/peer-agent/target/fileswarm-agent.jar /opt/fileswarm/peer-agent/target/
-COPY --from=trained /opt/fileswarm/peer-agent/target/fileswarm-agent.aot /opt/fileswarm/peer-agent/target/
+COPY --from=trained /opt/fileswarm/peer-agent/target/*.aot /opt/fileswarm/peer-agent/target/
 USER 10001:10001
 WORKDIR /data
 VOLUME /data
