@@ -11,28 +11,22 @@ import json
 import sys
 import time
 
-import libtorrent as lt
-
-from libtorrent_transfer import make_torrent, offer, parameters
+from libtorrent_transfer import make_torrent, offer, parameters, session
 
 PORT = 6881
 
 
 def main():
     address, folder, role, files = sys.argv[1], sys.argv[2], sys.argv[3], sys.argv[4:]
-    session = lt.session({
-        "listen_interfaces": f"{address}:{PORT}", "enable_dht": False, "enable_lsd": False, "enable_upnp": False,
-        "enable_natpmp": False, "enable_outgoing_utp": False, "enable_incoming_utp": False, "out_enc_policy": 2, "in_enc_policy": 2,
-        "allow_multiple_connections_per_ip": True, "alert_mask": 0, "connection_speed": 100, "unchoke_slots_limit": -1,
-    })
+    peer = session(PORT, address)
     torrents = {path: make_torrent(path) for path in files}
     if role == "seed":
         for path in files:
-            offer(session, torrents[path], folder)
+            offer(peer, torrents[path], folder)
     print("ready", flush=True)
     for line in sys.stdin:
         asked = json.loads(line)
-        handle = session.add_torrent(parameters(torrents[asked["file"]], folder))
+        handle = peer.add_torrent(parameters(torrents[asked["file"]], folder))
         accepted = time.monotonic()
         for other in asked["peers"]:
             if other != address:

@@ -14,9 +14,9 @@ import time
 import libtorrent as lt
 
 
-def session(port):
+def session(port, address="127.0.0.1"):
     return lt.session({
-        "listen_interfaces": f"127.0.0.1:{port}",
+        "listen_interfaces": f"{address}:{port}",
         "enable_dht": False, "enable_lsd": False, "enable_upnp": False, "enable_natpmp": False,
         "enable_outgoing_utp": False, "enable_incoming_utp": False,
         "out_enc_policy": 2, "in_enc_policy": 2, "allow_multiple_connections_per_ip": True,
@@ -43,7 +43,9 @@ def parameters(torrent, folder):
 def offer(peer, torrent, folder):
     """Returns when the file is checked, as ours is by `offer`. In libtorrent's seed mode it would be hashed while it is sent."""
     handle = peer.add_torrent(parameters(torrent, folder))
-    while not handle.status().is_seeding:
+    while not (status := handle.status()).is_seeding:
+        if status.errc.value() or str(status.state) == "downloading" and status.progress < 1:
+            sys.exit(f"libtorrent does not find {status.name} whole in {folder}")
         time.sleep(0.01)
     return handle
 
