@@ -102,7 +102,7 @@ public final class Diagnosis {
 
     private Finding atThem() {
         List<SourceMeasurement> silent = useful.stream()
-                .filter(source -> source.owedBytes() > 0 && source.silentSeconds() >= SILENCE_SECONDS)
+                .filter(source -> source.silentSeconds() >= SILENCE_SECONDS)
                 .toList();
         if (silent.size() == useful.size()) {
             double least = silent.stream()

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.selection;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.PeerName;
 import java.util.LinkedHashMap;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 
 /** What one peer holds, what it was asked for and how fast it answers. */
@@ -58,6 +59,9 @@ final class PeerQueue {
     private long busyUntilNanos; // means nothing before it has said so
     private long owedBytes;
     private long quietSinceNanos;
+
+    /** When the silence began that made it stall, while that lasts: asking again does not end it. */
+    private OptionalLong stalledSinceNanos = OptionalLong.empty();
     /** Least time from a request to its first bytes, seen where nothing was asked before it. */
     private double latencySeconds = Double.MAX_VALUE;
 
@@ -169,6 +173,7 @@ final class PeerQueue {
         measured = true;
         refusals = 0;
         probing = false;
+        stalledSinceNanos = OptionalLong.empty();
         isDoubted = false;
         quietSinceNanos = nowNanos;
         ledNanos = nowNanos;
@@ -211,6 +216,7 @@ final class PeerQueue {
     /** Its asks were taken back: from now on it is asked for little, and after a pause that doubles. */
     void stalled(long nowNanos) {
         probing = true;
+        if (stalledSinceNanos.isEmpty()) stalledSinceNanos = OptionalLong.of(quietSinceNanos);
         depth.shrink();
         long pause = Math.min(MAX_STALL_PAUSE_NANOS, STALL_PAUSE_NANOS << Math.min(stalls, 10));
         stalls++;
@@ -224,6 +230,7 @@ final class PeerQueue {
         if (isAnotherTime) refusals++;
         busyUntilNanos = nowNanos + Math.min(refusals, 2) * (nanos - nowNanos);
         hasSaidBusy = true;
+        stalledSinceNanos = OptionalLong.empty();
         if (busyUntilNanos - notBeforeNanos > 0) notBeforeNanos = busyUntilNanos;
     }
 
@@ -234,13 +241,14 @@ final class PeerQueue {
     /** How it stands, for people. */
     QueueState state(boolean isUseful, long nowNanos) {
         boolean isBusy = hasSaidBusy && nowNanos - busyUntilNanos < 0 || isLed() && asks.isEmpty();
+        long silentSinceNanos = stalledSinceNanos.orElse(asks.isEmpty() ? nowNanos : quietSinceNanos);
         return new QueueState(
                 name,
                 owedBytes,
                 isUseful,
                 roomBlocks(nowNanos) > 0,
                 isBusy,
-                asks.isEmpty() ? 0 : (nowNanos - quietSinceNanos) / 1e9,
+                (nowNanos - silentSinceNanos) / 1e9,
                 latencyOr(0));
     }
 

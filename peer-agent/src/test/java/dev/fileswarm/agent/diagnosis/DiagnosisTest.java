@@ -31,7 +31,7 @@ class DiagnosisTest {
     }
 
     private static SourceMeasurement silent(String name, double seconds) {
-        return new SourceMeasurement(new PeerName(name), 0, 500_000, true, false, false, seconds, 0.02, 0, 0, 0);
+        return new SourceMeasurement(new PeerName(name), 0, 0, true, false, false, seconds, 0.02, 0, 0, 0);
     }
 
     private static SourceMeasurement waiting(String name, double share) {

@@ -196,6 +196,30 @@ class SelectionTest {
     }
 
     @Test
+    void a_stalled_peer_counts_as_silent_through_pauses_and_probes() {
+        Selection selection = rarestFirst(small, 1);
+        join(selection, ANN, allBut(small));
+
+        for (int seconds = 0; seconds < 60; seconds++) {
+            selection.next(seconds * SECOND);
+            assertThat(selection.queues(seconds * SECOND).getFirst().silentSeconds())
+                    .isEqualTo(seconds);
+        }
+    }
+
+    @Test
+    void a_stalled_peer_that_says_it_is_busy_is_silent_no_more() {
+        Selection selection = rarestFirst(small, 1);
+        join(selection, ANN, allBut(small));
+        selection.next(0);
+        selection.next(9 * SECOND);
+
+        refuse(selection, 11 * SECOND);
+
+        assertThat(selection.queues(11 * SECOND).getFirst().silentSeconds()).isZero();
+    }
+
+    @Test
     void a_busy_peer_is_left_alone_until_then() {
         Selection selection = rarestFirst(small, 1);
         join(selection, ANN, only(4));
