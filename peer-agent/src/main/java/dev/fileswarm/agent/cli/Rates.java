@@ -8,8 +8,10 @@ import java.util.regex.Pattern;
 
 /** Rates of networks as people write and read them. */
 final class Rates {
+    /** Who writes {@code Mb} tells the cases apart, and means bits; who writes {@code mb} does not. */
     private static final Pattern BITS =
-            Pattern.compile("([0-9]{1,12})\\s*([KMG]?)(?:bit|bps)", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("([0-9]{1,12})\\s*([KMG]?)(?:bit|bps|(?-i:(?<=[KMG])b))", Pattern.CASE_INSENSITIVE);
+
     private static final String EXAMPLES = "such as 500KB/s, 10MB/s, 80Mbit/s, or off";
 
     private Rates() {}

@@ -176,7 +176,16 @@ class MemberCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"500KB/s,500000", "10MiB/s,10485760", "80Mbit/s,10000000", "1 Gbps,125000000", "off,0", "16K,16384"})
+    @CsvSource({
+        "500KB/s,500000",
+        "10MiB/s,10485760",
+        "80Mbit/s,10000000",
+        "80Mb/s,10000000",
+        "10mb/s,10000000",
+        "1 Gbps,125000000",
+        "off,0",
+        "16K,16384"
+    })
     void rates_are_taken_as_people_write_them(String text, long bytesPerSecond) {
         assertThat(Rates.parse(text, "--up")).isEqualTo(bytesPerSecond);
     }
