@@ -55,6 +55,11 @@ final class FetchingAgent {
             } catch (AgentEndedException | ConnectException e) {
                 if (Thread.interrupted()) throw (InterruptedException) new InterruptedException().initCause(e);
                 if (++ended > MAX_ENDED) throw e;
+                if (ended == 1) {
+                    command.output()
+                            .note(
+                                    "the agent is gone, and its options and limits have ended; going on with this home's settings");
+                }
                 deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
             } catch (AgentException e) {
                 // Another download of this home runs, and will let this one in or end.

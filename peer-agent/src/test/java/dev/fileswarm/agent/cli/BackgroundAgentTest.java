@@ -221,7 +221,8 @@ class BackgroundAgentTest {
                 Await.until(() -> isAnother(firsts, agentFile));
                 secondWaits.interrupt();
 
-                assertThat(second.get().err()).contains("started the agent of alice in the background");
+                assertThat(second.get().err())
+                        .contains("its options and limits have ended", "started the agent of alice in the background");
                 Await.until(() -> Files.exists(agentFile));
             } finally {
                 alice.run("stop");
