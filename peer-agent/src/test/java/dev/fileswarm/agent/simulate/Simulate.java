@@ -2,6 +2,7 @@ package dev.fileswarm.agent.simulate;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,9 @@ import org.slf4j.LoggerFactory;
 final class Simulate {
     private static final long MAX_SECONDS = 1_000;
 
-    private static final Pattern OWN = Pattern.compile("(\\d{1,5})x(\\d{1,6})(?:@(\\d{1,6})/(\\d{1,6}))?");
-
+    private static final String NUMBER = "([1-9]\\d{0,5})";
+    private static final Pattern OWN = Pattern.compile("%1$sx%1$s(?:@%1$s/%1$s)?".formatted(NUMBER));
+    private static final Pattern SEEDS = Pattern.compile("seeds=" + NUMBER);
     private static final Map<String, Supplier<Scenario>> SETS = new LinkedHashMap<>();
 
     static {
@@ -45,7 +47,8 @@ final class Simulate {
         if (SETS.containsKey(name)) return SETS.get(name).get();
         Matcher parts = OWN.matcher(name);
         if (!parts.matches())
-            throw new IllegalArgumentException(name + " is none of " + SETS.keySet() + ", nor PEERSxMIB[@UP/DOWN]");
+            throw new IllegalArgumentException(name + " is none of " + SETS.keySet()
+                    + ", nor PEERSxMIB[@UP/DOWN], seeds=N or curve; numbers begin at 1");
         Scenario scenario = Scenario.of(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)))
                 .coarse(5, 1);
         if (parts.group(3) == null) return scenario;
@@ -54,28 +57,37 @@ final class Simulate {
     }
 
     /**
-     * @param arguments the names of scenarios, {@code seeds=N} for seeds 1 to N of each that follows, and {@code curve} to see how each
-     *     that follows goes
+     * @param arguments the names of scenarios, {@code seeds=N} for seeds 1 to N of each, and {@code curve} to see how each goes
      */
     public static void main(String[] arguments) {
         ((Logger) LoggerFactory.getLogger("dev.fileswarm")).setLevel(Level.ERROR);
-        List<String> names = arguments.length > 0
-                ? List.of(arguments)
-                : SETS.keySet().stream().limit(9).toList();
-        int seeds = 1;
-        boolean isCurvePrinted = false;
-        System.out.println(Result.HEADING);
-        for (String name : names) {
-            if (name.startsWith("seeds=")) {
-                seeds = Integer.parseInt(name.substring("seeds=".length()));
-                continue;
-            }
-            if (name.equals("curve")) {
-                isCurvePrinted = true;
-                continue;
-            }
-            for (int seed = 1; seed <= seeds; seed++)
-                System.out.println(Simulation.run(scenario(name).seed(seed).curve(isCurvePrinted), MAX_SECONDS));
+        List<Scenario> scenarios;
+        try {
+            scenarios = scenarios(List.of(arguments));
+        } catch (IllegalArgumentException e) {
+            System.err.println("simulate: " + e.getMessage());
+            System.exit(2);
+            return;
         }
+        System.out.println(Result.HEADING);
+        for (Scenario scenario : scenarios) System.out.println(Simulation.run(scenario, MAX_SECONDS));
+    }
+
+    private static List<Scenario> scenarios(List<String> arguments) {
+        List<String> names = new ArrayList<>();
+        int seeds = 1;
+        for (String argument : arguments) {
+            Matcher count = SEEDS.matcher(argument);
+            if (count.matches()) seeds = Integer.parseInt(count.group(1));
+            else if (!argument.equals("curve")) names.add(argument);
+        }
+        if (names.isEmpty()) SETS.keySet().stream().limit(9).forEach(names::add);
+        List<Scenario> scenarios = new ArrayList<>();
+        for (String name : names) {
+            for (int seed = 1; seed <= seeds; seed++) {
+                scenarios.add(scenario(name).seed(seed).curve(arguments.contains("curve")));
+            }
+        }
+        return scenarios;
     }
 }
