@@ -34,13 +34,26 @@ final class ClusterTraffic implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore rounds = new Semaphore(0);
 
+    /** Each round leaves a message in an inbox that takes a thousand. Beyond half of that, little more is written than is waited for. */
+    private final Semaphore allowedRounds = new Semaphore(500);
+
     ClusterTraffic(URI url) {
         trackers = new Api(url);
         receiver = TestPeer.registered(trackers, "ann");
         for (int i = 0; i < WRITERS; i++)
             writers.add(new ClusterWriter(trackers, "writer-" + i, receiver.name(), strange));
         listener = Listener.start(receiver, url);
-        for (ClusterWriter writer : writers) writing.add(threads.submit(() -> writer.write(rounds::release)));
+        for (ClusterWriter writer : writers) writing.add(threads.submit(() -> writer.write(this::roundDone)));
+    }
+
+    private void roundDone() {
+        rounds.release();
+        allowedRounds.acquireUninterruptibly();
+    }
+
+    private void endWriting() {
+        writers.forEach(ClusterWriter::end);
+        allowedRounds.release(WRITERS);
     }
 
     /** The one that all messages are for. */
@@ -51,6 +64,7 @@ final class ClusterTraffic implements AutoCloseable {
     /** Waits until so many more rounds of writes were acknowledged. */
     void awaitRounds(int count) throws InterruptedException {
         rounds.drainPermits();
+        allowedRounds.release(count + 2 * WRITERS); // so that writes are under way when the harm is done
         assertThat(rounds.tryAcquire(count, 2, TimeUnit.MINUTES))
                 .as("%d rounds of writes; strange answers: %s", count, strange)
                 .isTrue();
@@ -58,7 +72,7 @@ final class ClusterTraffic implements AutoCloseable {
 
     /** Ends the writing. All that was acknowledged is there and was heard of, no error was a fault, and nobody seemed to leave. */
     void assertUnharmed(String place) throws InterruptedException, ExecutionException {
-        writers.forEach(ClusterWriter::end);
+        endWriting();
         for (Future<?> one : writing) one.get();
         assertThat(strange).as(place).isEmpty();
         List<String> inbox = Inboxes.texts(receiver.api());
@@ -69,7 +83,7 @@ final class ClusterTraffic implements AutoCloseable {
 
     @Override
     public void close() {
-        writers.forEach(ClusterWriter::end);
+        endWriting();
         listener.close();
         threads.shutdownNow();
         threads.close();
