@@ -119,7 +119,7 @@ class CompletionCommandTest {
                 zpty z zsh -f -i
                 zpty -w z "PS1=; autoload -Uz compinit; compinit -u -D; source %s; setopt no_beep no_list_ambiguous"
                 zpty -w z 'shown() { print -r -- "<<$BUFFER>>"; BUFFER=; zle redisplay }; zle -N shown; bindkey "^X" shown'
-                zpty -w z 'print rea''dy'; zpty -r z got '*ready*'
+                zpty -w z 'print rea"d"y'; zpty -r z got '*ready*'
                 %s
                 zpty -d z
                 """.formatted(script, typed));
