@@ -2,10 +2,10 @@ package dev.fileswarm.agent.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.time.HandSetClock;
 import dev.fileswarm.agent.transfer.Await;
 import java.nio.ByteBuffer;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,25 +17,14 @@ import org.junit.jupiter.api.Test;
 class WriteBehindTest {
     private static final int FRAME_BYTES = 256 * 1024;
 
-    private volatile long nowNanos;
-    private final Clock clock = new Clock() {
-        @Override
-        public long nanos() {
-            return nowNanos;
-        }
-
-        @Override
-        public Instant now() {
-            return Instant.EPOCH.plusNanos(nowNanos);
-        }
-    };
+    private final HandSetClock clock = new HandSetClock();
     private final Semaphore spareBytes = new Semaphore(2 * FRAME_BYTES);
     private final WriteBehind behind = new WriteBehind("test-blocks", clock, spareBytes);
 
     @Test
     void who_had_nothing_to_do_works_itself_and_hands_over_what_follows_at_once() {
         List<Thread> workers = Collections.synchronizedList(new ArrayList<>());
-        nowNanos = WriteBehind.LEISURE_NANOS;
+        clock.advance(Duration.ofNanos(WriteBehind.LEISURE_NANOS));
 
         behind.put(ByteBuffer.allocate(4), _ -> {
             assertThat(behind.isBusy()).isTrue();
@@ -106,7 +95,7 @@ class WriteBehindTest {
             }
         });
         Await.until(() -> {
-            nowNanos++;
+            clock.advance(Duration.ofNanos(1));
             return link.waitedNanos() > 0;
         });
         return reader;

@@ -2,32 +2,13 @@ package dev.fileswarm.agent.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.time.HandSetClock;
 import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class PageSessionsTest {
     private final HandSetClock clock = new HandSetClock();
     private final PageSessions sessions = new PageSessions(clock);
-
-    private static final class HandSetClock implements Clock {
-        private long nanos;
-
-        void advance(Duration time) {
-            nanos += time.toNanos();
-        }
-
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public Instant now() {
-            return Instant.EPOCH.plusNanos(nanos);
-        }
-    }
 
     @Test
     void a_link_opens_one_session_that_stays() {
