@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.download;
 
 import dev.fileswarm.agent.diagnosis.Measurements;
+import dev.fileswarm.agent.hash.BlockHasher;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.PeerName;
@@ -188,6 +189,7 @@ public final class RunningDownload {
     private void own() {
         DownloadEnd end;
         try {
+            BlockHasher.expect(progress.wantedBytes() - progress.receivedBytes());
             findPartialChunks();
             startOutput();
             errands.run("ticks", this::tick);

@@ -12,11 +12,14 @@ public final class BlockHasher implements AutoCloseable {
     /** Bytes read at a time: few system calls, and a buffer that stays in the processor's cache. */
     private static final int READ_BYTES = 32 * ChunkLayout.BLOCK_BYTES;
 
+    /** Lanes take as long for one block as for all, and that is about as long as two take without them. */
+    private static final int WORTH_LANES_BYTES = 3 * ChunkLayout.BLOCK_BYTES;
+
     private static final BlockingQueue<BlockHasher> IDLE = new ArrayBlockingQueue<>(16);
 
     private final Sha256 sha256 = new Sha256();
 
-    /** Null while blocks are hashed one after the other. */
+    /** Null while blocks were hashed one after the other. */
     private LaneSha256 lanes;
 
     private ByteBuffer buffer;
@@ -26,14 +29,12 @@ public final class BlockHasher implements AutoCloseable {
     /** Borrows one until it is closed. */
     public static BlockHasher borrow() {
         BlockHasher idle = IDLE.poll();
-        BlockHasher hasher = idle != null ? idle : new BlockHasher();
-        if (LaneTrial.isWon()) hasher.useLanes();
-        return hasher;
+        return idle != null ? idle : new BlockHasher();
     }
 
-    /** Hashes several blocks at once from now on, which {@link LaneTrial} finds out to be faster. */
-    void useLanes() {
-        if (lanes == null) lanes = new LaneSha256();
+    /** Tells that so many bytes are about to be hashed: for much, a faster way is looked for meanwhile. */
+    public static void expect(long bytes) {
+        LaneTrial.expect(bytes);
     }
 
     /**
@@ -42,13 +43,16 @@ public final class BlockHasher implements AutoCloseable {
      * @param into receives 32 bytes a block from {@code offset} on
      */
     public void hash(ByteBuffer data, byte[] into, int offset) {
+        hash(data, LaneTrial.isWon(), into, offset);
+    }
+
+    void hash(ByteBuffer data, boolean useLanes, byte[] into, int offset) {
         int at = offset;
-        if (lanes != null) {
-            for (; data.remaining() >= LaneSha256.BYTES; at += LaneSha256.LANES * Digest.BYTES) {
-                lanes.hash(data, into, at);
-            }
-        } else {
-            LaneTrial.hashed(data.remaining());
+        while (useLanes && data.remaining() >= WORTH_LANES_BYTES) {
+            if (lanes == null) lanes = new LaneSha256();
+            int count = Math.min(data.remaining() / ChunkLayout.BLOCK_BYTES, LaneSha256.LANES);
+            lanes.hash(data, count, into, at);
+            at += count * Digest.BYTES;
         }
         int limit = data.limit();
         for (; data.position() < limit; at += Digest.BYTES) {

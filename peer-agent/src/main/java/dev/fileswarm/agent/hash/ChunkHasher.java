@@ -50,6 +50,7 @@ public final class ChunkHasher {
     }
 
     private void run() throws IOException, InterruptedException {
+        BlockHasher.expect(progress.totalBytes);
         long unitBytes = (long) units.unitBlocks() * ChunkLayout.BLOCK_BYTES;
         long threads =
                 Math.min(Runtime.getRuntime().availableProcessors(), Math.ceilDiv(progress.totalBytes, unitBytes));

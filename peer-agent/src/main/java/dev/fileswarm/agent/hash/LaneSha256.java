@@ -2,6 +2,7 @@ package dev.fileswarm.agent.hash;
 
 import static jdk.incubator.vector.IntVector.fromArray;
 import static jdk.incubator.vector.VectorOperators.LSHR;
+import static jdk.incubator.vector.VectorOperators.REVERSE_BYTES;
 import static jdk.incubator.vector.VectorOperators.ROR;
 import static jdk.incubator.vector.VectorOperators.XOR;
 
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import jdk.incubator.vector.ByteVector;
 import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorSpecies;
 
@@ -20,17 +22,19 @@ import jdk.incubator.vector.VectorSpecies;
  * SHA-256 (FIPS 180-4) of several whole blocks at once, one in each lane of the processor's vectors. Names are the standard's. For one
  * thread at a time.
  *
- * <p>Until the JIT has compiled it this is a hundred times slower than {@link Sha256}: {@link LaneTrial} sees to that.
+ * <p>Not even a constant of this class can be used before {@link LaneTrial#loadVectors}, and until the JIT has compiled it it is a hundred
+ * times slower than {@link Sha256}: {@link LaneTrial} sees to both.
  */
 final class LaneSha256 {
     private static final VectorSpecies<Integer> SPECIES = IntVector.SPECIES_PREFERRED;
+    private static final VectorSpecies<Byte> BYTE_SPECIES = SPECIES.withLanes(byte.class);
 
     /** Blocks hashed at once: 8 with AVX2, 16 with AVX-512. */
     static final int LANES = SPECIES.length();
 
-    static final int BYTES = LANES * ChunkLayout.BLOCK_BYTES;
+    /** What one {@link #step} takes of each block. */
+    static final int MESSAGE_BYTES = 64;
 
-    private static final int MESSAGE_BYTES = 64;
     private static final int MESSAGE_WORDS = 16;
     private static final int ROUNDS = 64;
     private static final int STATE_WORDS = 8;
@@ -52,12 +56,21 @@ final class LaneSha256 {
     });
 
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+    /** Where the words come from when the first halves of two rows are interleaved, and when the second halves are. */
+    private static final int[] FIRST_HALVES = interleaved(0);
+
+    private static final int[] SECOND_HALVES = interleaved(LANES / 2);
+
+    private static final int SQUARE_WORDS = LANES * LANES;
 
     /** The message schedule W and the state a to h: a row for each word, in which each block has its lane. */
     private final int[] schedule = new int[ROUNDS * LANES];
 
     private final int[] state = new int[STATE_WORDS * LANES];
+
+    /** Two squares of words, from one of which to the other they are transposed step by step. */
+    private final int[] squares = new int[2 * SQUARE_WORDS];
 
     /** Blocks from outside of the heap, once there were some. */
     private byte[] copy;
@@ -72,32 +85,42 @@ final class LaneSha256 {
         return rows;
     }
 
+    private static int[] interleaved(int firstWord) {
+        int[] sources = new int[LANES];
+        for (int word = 0; word < LANES; word++) sources[word] = firstWord + word / 2 + word % 2 * LANES;
+        return sources;
+    }
+
     /** The first 32 bits behind the point. */
     private static int fraction(double root) {
         return (int) (long) ((root - Math.floor(root)) * 0x1p32);
     }
 
-    /** Takes {@link #LANES} blocks from the buffer, a heap or a direct one. @param into receives 32 bytes a block */
-    void hash(ByteBuffer blocks, byte[] into, int offset) {
+    /**
+     * Takes whole blocks from the buffer, a heap or a direct one. Few take as long as many.
+     *
+     * @param count 1 to {@link #LANES}
+     * @param into receives 32 bytes a block from {@code offset} on
+     */
+    void hash(ByteBuffer blocks, int count, byte[] into, int offset) {
+        int lengthBytes = count * ChunkLayout.BLOCK_BYTES;
         if (blocks.hasArray()) {
-            hash(blocks.array(), blocks.arrayOffset() + blocks.position(), into, offset);
-            blocks.position(blocks.position() + BYTES);
-        } else { // reading words from either kind of buffer costs four times as much as from an array
-            if (copy == null) copy = new byte[BYTES];
-            blocks.get(copy);
-            hash(copy, 0, into, offset);
+            hash(blocks.array(), blocks.arrayOffset() + blocks.position(), count, into, offset);
+            blocks.position(blocks.position() + lengthBytes);
+        } else { // loading vectors from either kind of buffer costs more than the copy
+            if (copy == null) copy = new byte[LANES * ChunkLayout.BLOCK_BYTES];
+            blocks.get(copy, 0, lengthBytes);
+            hash(copy, 0, count, into, offset);
         }
     }
 
-    private void hash(byte[] blocks, int from, byte[] into, int offset) {
+    private void hash(byte[] blocks, int from, int count, byte[] into, int offset) {
         System.arraycopy(INITIAL, 0, state, 0, state.length);
-        for (int at = from; at < from + ChunkLayout.BLOCK_BYTES; at += MESSAGE_BYTES) {
-            spread(blocks, at, schedule);
-            digest();
-        }
+        for (int at = from; at < from + ChunkLayout.BLOCK_BYTES; at += MESSAGE_BYTES) step(blocks, at, count);
         System.arraycopy(PADDING, 0, schedule, 0, PADDING.length);
-        digest();
-        for (int lane = 0; lane < LANES; lane++) {
+        extend(schedule);
+        compress(schedule, state);
+        for (int lane = 0; lane < count; lane++) {
             int at = offset + lane * Digest.BYTES;
             for (int word = 0; word < STATE_WORDS; word++) {
                 INTS.set(into, at + word * Integer.BYTES, state[word * LANES + lane]);
@@ -105,25 +128,49 @@ final class LaneSha256 {
         }
     }
 
-    /** Puts the next 16 words of each block into its lane. */
-    private static void spread(byte[] blocks, int from, int[] schedule) {
-        for (int lane = 0; lane < LANES; lane++) {
-            int at = from + lane * ChunkLayout.BLOCK_BYTES;
-            for (int word = 0; word < MESSAGE_WORDS; word += 2) {
-                long two = (long) LONGS.get(blocks, at + word * Integer.BYTES);
-                schedule[word * LANES + lane] = (int) (two >>> Integer.SIZE);
-                schedule[(word + 1) * LANES + lane] = (int) two;
-            }
+    /** Digests 64 bytes of each block, those of the first at {@code from}. All the time of hashing is spent here. */
+    void step(byte[] blocks, int from, int count) {
+        for (int word = 0; word < MESSAGE_WORDS; word += LANES) {
+            load(blocks, from + word * Integer.BYTES, count, squares);
+            transpose(word * LANES);
         }
-    }
-
-    private void digest() {
         extend(schedule);
         compress(schedule, state);
     }
 
+    /** Makes rows of the schedule of the first square's columns: log2(LANES) perfect shuffles of its words do that (Stone, 1971). */
+    private void transpose(int to) {
+        int square = 0;
+        for (int left = LANES; left > 2; left /= 2, square ^= SQUARE_WORDS) {
+            shuffle(squares, square, squares, square ^ SQUARE_WORDS);
+        }
+        shuffle(squares, square, schedule, to);
+    }
+
     // No vector leaves the method that it was made in, not even for a helper: the JIT would make an object of it each
     // time, and be slower than one block after the other.
+
+    /** Gives each block a row of its next words; the other rows keep what they have, which nobody looks at. */
+    private static void load(byte[] blocks, int from, int count, int[] square) {
+        for (int lane = 0; lane < count; lane++) {
+            ByteVector.fromArray(BYTE_SPECIES, blocks, from + lane * ChunkLayout.BLOCK_BYTES)
+                    .reinterpretAsInts()
+                    .lanewise(REVERSE_BYTES)
+                    .intoArray(square, lane * LANES);
+        }
+    }
+
+    /** Interleaves the words of a square's upper half with those of its lower half. */
+    private static void shuffle(int[] source, int from, int[] target, int to) {
+        IntVector firstHalves = fromArray(SPECIES, FIRST_HALVES, 0);
+        IntVector secondHalves = fromArray(SPECIES, SECOND_HALVES, 0);
+        for (int row = 0; row < LANES / 2; row++) {
+            IntVector upper = fromArray(SPECIES, source, from + row * LANES);
+            IntVector lower = fromArray(SPECIES, source, from + SQUARE_WORDS / 2 + row * LANES);
+            firstHalves.selectFrom(upper, lower).intoArray(target, to + 2 * row * LANES);
+            secondHalves.selectFrom(upper, lower).intoArray(target, to + (2 * row + 1) * LANES);
+        }
+    }
 
     private static void extend(int[] schedule) {
         for (int t = MESSAGE_WORDS; t < ROUNDS; t++) {

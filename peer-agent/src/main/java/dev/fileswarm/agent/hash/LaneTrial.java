@@ -1,12 +1,9 @@
 package dev.fileswarm.agent.hash;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.Digest;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,61 +11,61 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds out whether {@link LaneSha256} is faster here than {@link Sha256}, beside the work, and once for a process.
  *
- * <p>It is, two to three times, where the processor has no instructions for SHA. Having it compiled takes a second of processor time, so
- * whoever hashes little never tries.
+ * <p>With all lanes in use it is three to ten times as fast where the processor has no instructions for SHA. Having it compiled takes
+ * over half a second of processor time, so whoever hashes little never tries.
  */
 final class LaneTrial {
     private static final Logger log = LoggerFactory.getLogger(LaneTrial.class);
 
-    /** Hashing these takes a few times as long as the trial does, also where others want the processor meanwhile. */
-    private static final long WORTH_BYTES = 512L << 20;
+    /** The launcher knows the processor, and has the JIT make its instructions of vectors; other JVMs would emulate them for good. */
+    private static final boolean IS_WANTED = Boolean.getBoolean("fileswarm.hash.vectors");
 
-    /** Eight cycles a byte without instructions for SHA, two with them. */
-    private static final double SHA_INSTRUCTIONS_BYTES_PER_NANO = 0.8;
+    /** Hashing these one block after the other takes about as long as the trial does. */
+    private static final long WORTH_BYTES = 64L << 20;
 
-    /** By then it is compiled, or never will be. */
-    private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** Between two looks at whether it is compiled: meanwhile the processor is better left to the compiler. */
+    private static final long PAUSE_MILLIS = 40;
 
-    /** Rounds that must be faster, by a quarter. */
-    private static final int ENOUGH_ROUNDS = 100;
+    /** Two minutes' worth, which a machine that is overloaded needs. By then it is compiled, or never will be. */
+    private static final int MAX_LOOKS = 3_000;
 
-    private static final AtomicLong hashedBytes = new AtomicLong();
-    private static volatile boolean won;
+    /** Of each measurement; the shortest counts, since others want the processor too. */
+    private static final int TAKES = 8;
 
+    private static final AtomicLong expectedBytes = new AtomicLong();
+    private static volatile boolean isWon;
+
+    private final LaneSha256 lanes = new LaneSha256();
     private final BlockHasher oneByOne = new BlockHasher();
+    private final byte[] blocks = new byte[LaneSha256.LANES * ChunkLayout.BLOCK_BYTES];
     private final byte[] expected = new byte[LaneSha256.LANES * Digest.BYTES];
     private final byte[] hashes = new byte[expected.length];
 
-    private LaneTrial() {}
+    private LaneTrial() {
+        for (int i = 0; i < blocks.length; i += Long.BYTES) blocks[i] = (byte) (i / 7); // each lane its own
+    }
 
     static boolean isWon() {
-        return won;
+        return isWon;
     }
 
-    /** Tells of bytes that were hashed one block after the other. */
-    static void hashed(long bytes) {
-        long before = hashedBytes.getAndAdd(bytes);
+    /** Tells of bytes that are about to be hashed. */
+    static void expect(long bytes) {
+        if (!IS_WANTED) return;
+        long before = expectedBytes.getAndUpdate(sum -> Math.min(sum + bytes, WORTH_BYTES));
         if (before < WORTH_BYTES && before + bytes >= WORTH_BYTES) {
-            Thread.ofPlatform().daemon().name("hash-trial").start(LaneTrial::decide);
+            Thread.ofPlatform().daemon().name("hash-trial").start(LaneTrial::run);
         }
     }
 
-    private static void decide() {
+    private static void run() {
         try {
-            won = new LaneTrial().isFaster();
+            loadVectors();
+            new LaneTrial().decide();
         } catch (ReflectiveOperationException | LinkageError e) {
-            log.debug("no vectors to hash with", e);
-        }
-    }
-
-    /** The launcher asks for it; a JVM without it would run vectors in the interpreter for good. */
-    private static boolean isVectorCodeCompiled() {
-        try {
-            return Boolean.parseBoolean(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                    .getVMOption("EnableVectorSupport")
-                    .getValue());
-        } catch (IllegalArgumentException e) {
-            return false; // another JVM has no such option
+            log.warn("hashing without vectors, which this Java does not have: {}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // nobody has this thread to interrupt it
         }
     }
 
@@ -82,42 +79,39 @@ final class LaneTrial {
                 .invoke(null, "jdk.incubator.vector");
     }
 
-    private boolean isFaster() throws ReflectiveOperationException {
-        byte[] bytes = new byte[LaneSha256.BYTES];
-        for (int i = 0; i < bytes.length; i++) bytes[i] = (byte) (i + i / ChunkLayout.BLOCK_BYTES); // each lane its own
-        ByteBuffer heap = ByteBuffer.wrap(bytes);
-        ByteBuffer direct = ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
-
-        long oneByOneNanos = Long.MAX_VALUE;
-        for (int round = 0; round < ENOUGH_ROUNDS; round++) {
-            oneByOneNanos = Math.min(oneByOneNanos, nanosOneByOne(heap));
+    private void decide() throws InterruptedException {
+        if (!becomesFaster()) {
+            log.info("hashing without vectors, which are no faster here");
+            return;
         }
-        if (bytes.length > SHA_INSTRUCTIONS_BYTES_PER_NANO * oneByOneNanos) return false;
-        if (!isVectorCodeCompiled()) return false;
-        loadVectors();
-
-        LaneSha256 lanes = new LaneSha256();
-        long startNanos = System.nanoTime();
-        int fasterRounds = 0;
-        // Both kinds of buffers in turn: code that was compiled for one would be thrown away when the other comes.
-        for (int round = 0; fasterRounds < ENOUGH_ROUNDS; round++) {
-            ByteBuffer blocks = (round % 2 == 0 ? heap : direct).duplicate();
-            long roundNanos = System.nanoTime();
-            if (roundNanos - startNanos > LIMIT_NANOS) return false;
-            lanes.hash(blocks, hashes, 0);
-            if ((System.nanoTime() - roundNanos) * 5 < oneByOneNanos * 4) fasterRounds++;
-            if (!Arrays.equals(hashes, expected)) {
-                log.warn("vectors gave a wrong hash; going on without them");
-                return false;
-            }
+        lanes.hash(ByteBuffer.wrap(blocks), LaneSha256.LANES, hashes, 0);
+        oneByOne.hash(ByteBuffer.wrap(blocks), expected, 0);
+        if (!Arrays.equals(hashes, expected)) {
+            log.warn("hashing without vectors, which gave a wrong hash");
+            return;
         }
+        isWon = true;
         log.info("hashing {} blocks at a time from now on, which is faster here", LaneSha256.LANES);
-        return true;
     }
 
-    private long nanosOneByOne(ByteBuffer blocks) {
-        long startNanos = System.nanoTime();
-        oneByOne.hash(blocks.duplicate(), expected, 0);
-        return System.nanoTime() - startNanos;
+    /** Takes single steps, which are short even in the interpreter, until they gain a quarter on as many bytes without lanes. */
+    private boolean becomesFaster() throws InterruptedException {
+        ByteBuffer asMany = ByteBuffer.wrap(blocks, 0, LaneSha256.LANES * LaneSha256.MESSAGE_BYTES);
+        for (int look = 0; look < MAX_LOOKS; look++) {
+            long lanesNanos = leastNanos(() -> lanes.step(blocks, 0, LaneSha256.LANES));
+            if (lanesNanos * 5 < leastNanos(() -> oneByOne.hash(asMany.duplicate(), expected, 0)) * 4) return true;
+            Thread.sleep(PAUSE_MILLIS);
+        }
+        return false;
+    }
+
+    private static long leastNanos(Runnable work) {
+        long leastNanos = Long.MAX_VALUE;
+        for (int take = 0; take < TAKES; take++) {
+            long startNanos = System.nanoTime();
+            work.run();
+            leastNanos = Math.min(leastNanos, System.nanoTime() - startNanos);
+        }
+        return leastNanos;
     }
 }

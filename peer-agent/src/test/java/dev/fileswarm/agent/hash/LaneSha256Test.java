@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LaneSha256Test {
     @BeforeAll
@@ -18,32 +20,32 @@ class LaneSha256Test {
     }
 
     @Test
-    void each_lane_gives_the_hash_that_the_jdk_gives() throws Exception {
+    void any_number_of_lanes_gives_the_hashes_that_the_jdk_gives_and_no_more() throws Exception {
         LaneSha256 lanes = new LaneSha256();
         for (IntFunction<ByteBuffer> kind : kinds()) {
-            byte[] bytes = TestContent.bytes(2 * LaneSha256.BYTES);
-            ByteBuffer blocks =
-                    kind.apply(7 + bytes.length).put(new byte[7]).put(bytes).position(7);
-            byte[] hashes = new byte[5 + 2 * LaneSha256.LANES * Digest.BYTES];
+            for (int count : new int[] {LaneSha256.LANES, 1, LaneSha256.LANES - 1}) {
+                byte[] bytes = TestContent.bytes(count * ChunkLayout.BLOCK_BYTES);
+                ByteBuffer blocks = kind.apply(7 + bytes.length).put(7, bytes).position(7);
+                byte[] hashes = new byte[5 + count * Digest.BYTES];
 
-            lanes.hash(blocks, hashes, 5);
-            lanes.hash(blocks, hashes, 5 + LaneSha256.LANES * Digest.BYTES);
+                lanes.hash(blocks, count, hashes, 5);
 
-            assertThat(blocks.hasRemaining()).isFalse();
-            assertThat(Arrays.copyOfRange(hashes, 5, hashes.length)).isEqualTo(oneByOne(bytes));
+                assertThat(blocks.hasRemaining()).isFalse();
+                assertThat(Arrays.copyOfRange(hashes, 5, hashes.length)).isEqualTo(oneByOne(bytes));
+            }
         }
     }
 
-    @Test
-    void a_run_that_does_not_fill_the_lanes_is_hashed_to_its_end() throws Exception {
-        byte[] bytes = TestContent.bytes(LaneSha256.BYTES + 3 * ChunkLayout.BLOCK_BYTES + 100);
-        BlockHasher hasher = new BlockHasher();
-        hasher.useLanes();
+    /** Two blocks are left to be hashed one after the other, three get lanes; a short one never does. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 3})
+    void a_run_that_does_not_fill_the_lanes_is_hashed_to_its_end(int blocksOver) throws Exception {
+        byte[] bytes = TestContent.bytes((LaneSha256.LANES + blocksOver) * ChunkLayout.BLOCK_BYTES + 100);
         for (IntFunction<ByteBuffer> kind : kinds()) {
             ByteBuffer blocks = kind.apply(bytes.length).put(bytes).flip();
-            byte[] hashes = new byte[(LaneSha256.LANES + 4) * Digest.BYTES];
+            byte[] hashes = new byte[(LaneSha256.LANES + blocksOver + 1) * Digest.BYTES];
 
-            hasher.hash(blocks, hashes, 0);
+            new BlockHasher().hash(blocks, true, hashes, 0);
 
             assertThat(blocks.hasRemaining()).isFalse();
             assertThat(hashes).isEqualTo(oneByOne(bytes));
