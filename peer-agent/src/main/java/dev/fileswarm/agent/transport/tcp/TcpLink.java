@@ -17,7 +17,7 @@ import javax.net.ssl.ExtendedSSLSession;
 final class TcpLink implements Link {
     private static final String EXPORTER_LABEL = "EXPORTER-fileswarm-datagrams";
     private static final int SMALL_BYTES = 2 * TlsChannel.RECORD_BYTES;
-    private static final int LARGE_BYTES = 2 * FrameCodec.MAX_FRAME_BYTES;
+    private static final int LARGE_BYTES = FrameCodec.MAX_FRAME_BYTES + TlsChannel.RECORD_BYTES;
 
     private final TlsChannel tls;
     private final PeerKey remoteKey;
@@ -97,22 +97,21 @@ final class TcpLink implements Link {
         }
     }
 
-    /** Adds to what is there of a frame, after moving it only where it would not fit otherwise. */
+    /**
+     * Adds to what is there of a frame. What lies beyond its last record stays encrypted, so that less than a record is ever moved to
+     * the front, and a frame is worked on while the processor's cache still has it.
+     */
     private boolean readMore() throws IOException {
-        int needed = FrameCodec.frameBytes(in) + TlsChannel.RECORD_BYTES;
-        int partial = in.remaining();
-        if (in.capacity() < needed) {
+        int frameBytes = FrameCodec.frameBytes(in);
+        int lackingBytes = Math.max(1, frameBytes - in.remaining());
+        if (in.capacity() < frameBytes + TlsChannel.RECORD_BYTES) {
             in = ByteBuffer.allocate(LARGE_BYTES).put(in);
-        } else if (partial == 0 || in.capacity() - in.position() < needed) {
+        } else if (in.position() > 0) {
             in.compact();
         } else {
-            int start = in.position();
             in.position(in.limit()).limit(in.capacity());
-            boolean more = tls.read(in);
-            in.limit(in.position()).position(start);
-            return more;
         }
-        boolean more = tls.read(in);
+        boolean more = tls.read(in, lackingBytes);
         in.flip();
         return more;
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.transport.tcp;
 
 import dev.fileswarm.agent.transport.Traffic;
+import dev.fileswarm.agent.wire.FrameCodec;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +25,9 @@ final class TlsChannel {
     static final int RECORD_BYTES = 17 * 1024;
 
     private static final int SMALL_BYTES = 32 * 1024;
-    private static final int LARGE_BYTES = 256 * 1024;
+
+    /** The records of the longest frame, so that one system call moves it. */
+    private static final int LARGE_BYTES = FrameCodec.MAX_FRAME_BYTES + RECORD_BYTES;
 
     /** Written as soon as it is there: over a slow line it would wait long for more, and none of it could be withdrawn. */
     private static final int WORTH_WRITING_BYTES = 64 * 1024;
@@ -111,14 +114,15 @@ final class TlsChannel {
     }
 
     /**
-     * Waits for data and adds all that is there, as far as it fits.
+     * Waits for data and adds the records that are there, until they have brought enough or no more fit.
      *
      * @param into has room for a record at least
+     * @param enoughBytes 1 or more
      * @return false when the other side has closed its direction
      */
-    boolean read(ByteBuffer into) throws IOException {
+    boolean read(ByteBuffer into, int enoughBytes) throws IOException {
         int start = into.position();
-        while (true) {
+        while (into.position() - start < enoughBytes) {
             SSLEngineResult result = engine.unwrap(in, into);
             switch (result.getStatus()) {
                 case OK -> afterUnwrap(result.getHandshakeStatus());
@@ -134,6 +138,7 @@ final class TlsChannel {
                 }
             }
         }
+        return true;
     }
 
     /** Encrypts all that the buffers hold, and writes unless there is little yet. */

@@ -57,7 +57,7 @@ public final class RawTls implements AutoCloseable {
             Frame frame = FrameCodec.decode(in);
             if (frame != null) return frame;
             in.compact();
-            boolean more = tls.read(in);
+            boolean more = tls.read(in, 1);
             in.flip();
             if (!more) return null;
         }

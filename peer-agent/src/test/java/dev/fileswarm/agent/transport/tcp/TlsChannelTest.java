@@ -52,7 +52,7 @@ class TlsChannelTest {
                 ByteBuffer into = ByteBuffer.allocate((RECORDS + 1) * TlsChannel.RECORD_BYTES);
                 int reads = 0;
                 while (into.position() < RECORDS * RECORD_DATA_BYTES) {
-                    assertThat(reader.read(into)).isTrue();
+                    assertThat(reader.read(into, Integer.MAX_VALUE)).isTrue();
                     reads++;
                 }
 
@@ -82,21 +82,26 @@ class TlsChannelTest {
 
     @Test
     void what_is_worth_a_write_does_not_wait_for_more() throws Exception {
-        try (ServerSocketChannel server = ServerSocketChannel.open();
-                SocketChannel dialled = SocketChannel.open()) {
-            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            dialled.connect(server.getLocalAddress());
-            try (SocketChannel accepted = server.accept()) {
-                TlsChannel writer = channel(dialled, true);
-                TlsChannel reader = channel(accepted, false);
-                shakeHands(writer, reader);
+        connected((writer, reader) -> {
+            writer.write(new ByteBuffer[] {ByteBuffer.allocate(64 * 1024)}, true); // and no flush
 
-                writer.write(new ByteBuffer[] {ByteBuffer.allocate(64 * 1024)}, true); // and no flush
+            assertThat(reader.read(ByteBuffer.allocate(2 * TlsChannel.RECORD_BYTES), 1))
+                    .isTrue();
+        });
+    }
 
-                assertThat(reader.read(ByteBuffer.allocate(2 * TlsChannel.RECORD_BYTES)))
-                        .isTrue();
-            }
-        }
+    @Test
+    void records_beyond_what_is_enough_are_left_for_the_next_read() throws Exception {
+        connected((writer, reader) -> {
+            for (int record = 0; record < 3; record++) writer.write(new ByteBuffer[] {ByteBuffer.allocate(100)}, false);
+            writer.flush(); // all three in one segment
+            ByteBuffer into = ByteBuffer.allocate(2 * TlsChannel.RECORD_BYTES);
+
+            reader.read(into, 101);
+            assertThat(into.position()).isEqualTo(200);
+            reader.read(into, 1);
+            assertThat(into.position()).isEqualTo(300);
+        });
     }
 
     @Test
@@ -108,6 +113,24 @@ class TlsChannelTest {
         String hex = HexFormat.of().formatHex(hello.array(), 0, hello.position());
         // RFC 8446, 4.2.8: key_share, its length, that of the list, then group, length and key of each
         assertThat(hex).contains("0033" + "0026" + "0024" + "001d" + "0020");
+    }
+
+    private interface Talk {
+        void between(TlsChannel writer, TlsChannel reader) throws IOException;
+    }
+
+    private static void connected(Talk talk) throws Exception {
+        try (ServerSocketChannel server = ServerSocketChannel.open();
+                SocketChannel dialled = SocketChannel.open()) {
+            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            dialled.connect(server.getLocalAddress());
+            try (SocketChannel accepted = server.accept()) {
+                TlsChannel writer = channel(dialled, true);
+                TlsChannel reader = channel(accepted, false);
+                shakeHands(writer, reader);
+                talk.between(writer, reader);
+            }
+        }
     }
 
     private static void shakeHands(TlsChannel dialler, TlsChannel answerer) throws IOException {
