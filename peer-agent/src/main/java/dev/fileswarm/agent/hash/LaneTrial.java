@@ -4,6 +4,7 @@ import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.Digest;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +43,7 @@ final class LaneTrial {
     private final byte[] hashes = new byte[expected.length];
 
     private LaneTrial() {
-        for (int i = 0; i < blocks.length; i += Long.BYTES) blocks[i] = (byte) (i / 7); // each lane its own
+        new SplittableRandom(0).nextBytes(blocks); // so that no byte could be in another's place unnoticed
     }
 
     static boolean isWon() {
