@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How the launcher calls Java, told by a Java that only prints what it was given. */
 class LauncherTest {
     private static final String QUICK_TO_START = "-XX:TieredStopAtLevel=1";
+    private static final String VECTORS = "-Dfileswarm.hash.vectors=true";
 
     @TempDir
     Path folder;
@@ -56,7 +57,15 @@ class LauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"who", "offer", "downloads"})
     void a_command_that_is_soon_over_is_compiled_quickly(String command) {
-        assertThat(options(command)).contains(QUICK_TO_START);
+        assertThat(options(command)).contains(QUICK_TO_START).doesNotContain(VECTORS);
+    }
+
+    @Test
+    void vectors_hash_where_the_processor_has_them_and_no_instructions_for_sha() throws IOException {
+        Path processors = Path.of("/proc/cpuinfo");
+        String flags = Files.exists(processors) ? Files.readString(processors) : "";
+
+        assertThat(options("id").contains(VECTORS)).isEqualTo(flags.contains(" avx2") && !flags.contains(" sha_ni"));
     }
 
     /** As ssh brings it from a Mac, or from a machine that knows more languages. */
