@@ -43,12 +43,17 @@ final class ClusterTraffic implements AutoCloseable {
         for (int i = 0; i < WRITERS; i++)
             writers.add(new ClusterWriter(trackers, "writer-" + i, receiver.name(), strange));
         listener = Listener.start(receiver, url);
-        for (ClusterWriter writer : writers) writing.add(threads.submit(() -> writer.write(this::roundDone)));
+        for (ClusterWriter writer : writers) writing.add(threads.submit(() -> writer.write(() -> roundDone(writer))));
     }
 
-    private void roundDone() {
+    /** A writer that has to wait stays online: on a busy machine a tracker takes longer to start than a lease lasts. */
+    private void roundDone(ClusterWriter writer) {
         rounds.release();
-        allowedRounds.acquireUninterruptibly();
+        try {
+            while (!allowedRounds.tryAcquire(1, TimeUnit.SECONDS)) writer.renewLease();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // it is closed, and the writers are ended
+        }
     }
 
     private void endWriting() {

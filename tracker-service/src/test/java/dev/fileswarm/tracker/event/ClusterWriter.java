@@ -58,9 +58,13 @@ final class ClusterWriter {
             offered.add(offer);
             sequence++;
             acknowledged("/api/v1/announcements", announcement(), Set.of(200));
-            acknowledged("/api/v1/peers/" + name() + "/heartbeat", null, Set.of(200));
+            renewLease();
             told.run();
         }
+    }
+
+    void renewLease() {
+        acknowledged("/api/v1/peers/" + name() + "/heartbeat", null, Set.of(200));
     }
 
     void end() {
