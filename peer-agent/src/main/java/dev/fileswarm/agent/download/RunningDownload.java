@@ -223,23 +223,31 @@ public final class RunningDownload {
         errands.run("output", output);
     }
 
+    /** The work is in methods of its own: those get compiled, and one that is called once stays in the interpreter for long. */
     private DownloadEnd loop() throws InterruptedException {
         List<Runnable> batch = new ArrayList<>(BATCH_EVENTS);
         while (true) {
-            long startNanos = clock.nanos();
-            batch.forEach(Runnable::run);
-            batch.clear();
-            for (PeerLink link : links.values()) {
-                if (link.isWriting()) tell(new DownloadEvent.Writing(link.name()));
-            }
-            for (DownloadAction action : download.act(clock.nanos())) {
-                if (action instanceof DownloadAction.TellEnd told) return told.end();
-                perform(action);
-            }
-            publishProgress();
-            ownerBusyNanos += clock.nanos() - startNanos;
+            Optional<DownloadEnd> end = turn(batch);
+            if (end.isPresent()) return end.get();
             gather(batch);
         }
+    }
+
+    /** Tells the download what has happened, which leaves the batch empty, and does what it says. */
+    private Optional<DownloadEnd> turn(List<Runnable> batch) {
+        long startNanos = clock.nanos();
+        batch.forEach(Runnable::run);
+        batch.clear();
+        for (PeerLink link : links.values()) {
+            if (link.isWriting()) tell(new DownloadEvent.Writing(link.name()));
+        }
+        for (DownloadAction action : download.act(clock.nanos())) {
+            if (action instanceof DownloadAction.TellEnd told) return Optional.of(told.end());
+            perform(action);
+        }
+        publishProgress();
+        ownerBusyNanos += clock.nanos() - startNanos;
+        return Optional.empty();
     }
 
     /** Waits for events, a tick at most. */

@@ -81,31 +81,38 @@ final class LinkWriter {
     /** @param peer who is at the other end, once that is known */
     void writeAll(Supplier<PeerName> peer) throws IOException, InterruptedException {
         try {
-            while (true) {
-                Outbox.Work work = next();
-                if (work == null) {
-                    link.flush();
-                    isBusy = false;
-                    await();
-                    continue;
-                }
-                busySinceNanos = clock.nanos();
-                isBusy = true;
-                switch (work) {
-                    case Outbox.Work.Frames(var frames) -> {
-                        for (Frame frame : frames) link.send(frame);
-                    }
-                    case Outbox.Work.TellHeld(var content) -> link.send(uploads.held(content));
-                    case Outbox.Work.Serve(ServeJob job) -> serve(peer.get(), job);
-                    case Outbox.Work.Finish _ -> {
-                        link.finish();
-                        return;
-                    }
-                }
-            }
+            Outbox.Work work;
+            do {
+                work = awaitWork();
+                write(work, peer);
+            } while (!(work instanceof Outbox.Work.Finish));
         } finally {
             isBusy = false;
             end();
+        }
+    }
+
+    /** What was written goes out before any wait. */
+    private Outbox.Work awaitWork() throws IOException, InterruptedException {
+        Outbox.Work work;
+        while ((work = next()) == null) {
+            link.flush();
+            isBusy = false;
+            await();
+        }
+        return work;
+    }
+
+    private void write(Outbox.Work work, Supplier<PeerName> peer) throws IOException, InterruptedException {
+        busySinceNanos = clock.nanos();
+        isBusy = true;
+        switch (work) {
+            case Outbox.Work.Frames(var frames) -> {
+                for (Frame frame : frames) link.send(frame);
+            }
+            case Outbox.Work.TellHeld(var content) -> link.send(uploads.held(content));
+            case Outbox.Work.Serve(ServeJob job) -> serve(peer.get(), job);
+            case Outbox.Work.Finish _ -> link.finish();
         }
     }
 

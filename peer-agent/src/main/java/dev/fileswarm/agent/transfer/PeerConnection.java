@@ -379,14 +379,7 @@ final class PeerConnection implements Leading.Led {
 
     private void receiveAll() {
         try {
-            while (ending == null) {
-                Frame frame = link.receive();
-                deliveries.deliver(
-                        queued(() -> frame == null
-                                ? session.lost("closed without a goodbye")
-                                : session.received(frame, clock.nanos())),
-                        false);
-            }
+            while (ending == null) receiveNext();
         } catch (WireException e) {
             run(() -> session.broken(e));
         } catch (IOException e) {
@@ -395,6 +388,13 @@ final class PeerConnection implements Leading.Led {
             log.error("The link to {} failed", link.remoteAddress(), e);
             run(() -> session.close(CloseReason.DONE, "internal error"));
         }
+    }
+
+    private void receiveNext() throws IOException, WireException {
+        Frame frame = link.receive();
+        List<Action> actions = queued(() ->
+                frame == null ? session.lost("closed without a goodbye") : session.received(frame, clock.nanos()));
+        deliveries.deliver(actions, false);
     }
 
     private void bidFarewell() {
