@@ -107,7 +107,7 @@ final class LaneSha256 {
         if (blocks.hasArray()) {
             hash(blocks.array(), blocks.arrayOffset() + blocks.position(), count, into, offset);
             blocks.position(blocks.position() + lengthBytes);
-        } else { // loading vectors from either kind of buffer costs more than the copy
+        } else { // vectors are loaded from an array
             if (copy == null) copy = new byte[LANES * ChunkLayout.BLOCK_BYTES];
             blocks.get(copy, 0, lengthBytes);
             hash(copy, 0, count, into, offset);
@@ -138,7 +138,7 @@ final class LaneSha256 {
         compress(schedule, state);
     }
 
-    /** Makes rows of the schedule of the first square's columns: log2(LANES) perfect shuffles of its words do that (Stone, 1971). */
+    /** Makes rows of the schedule of the first square's columns: log2(LANES) perfect shuffles of its words do that. */
     private void transpose(int to) {
         int square = 0;
         for (int left = LANES; left > 2; left /= 2, square ^= SQUARE_WORDS) {
