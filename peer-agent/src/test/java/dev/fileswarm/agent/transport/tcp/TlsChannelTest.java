@@ -27,38 +27,19 @@ class TlsChannelTest {
 
     @Test
     void bulk_that_lies_ready_is_read_by_many_records_at_a_time() throws Exception {
-        try (ServerSocketChannel server = ServerSocketChannel.open();
-                SocketChannel dialled = SocketChannel.open()) {
-            // Room for all of it before anybody reads.
-            server.setOption(StandardSocketOptions.SO_RCVBUF, 2 * RECORDS * RECORD_DATA_BYTES);
-            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            dialled.setOption(StandardSocketOptions.SO_SNDBUF, 2 * RECORDS * RECORD_DATA_BYTES);
-            dialled.connect(server.getLocalAddress());
-            try (SocketChannel accepted = server.accept()) {
-                TlsChannel writer = channel(dialled, true);
-                TlsChannel reader = channel(accepted, false);
-                CompletableFuture<Void> written = CompletableFuture.runAsync(() -> {
-                    try {
-                        writer.handshake();
-                        writer.write(new ByteBuffer[] {ByteBuffer.allocate(RECORDS * RECORD_DATA_BYTES)}, true);
-                        writer.flush();
-                    } catch (Exception e) {
-                        throw new IllegalStateException(e);
-                    }
-                });
-                reader.handshake();
-                written.join();
+        connected((writer, reader) -> {
+            writer.write(new ByteBuffer[] {ByteBuffer.allocate(RECORDS * RECORD_DATA_BYTES)}, true);
+            writer.flush();
 
-                ByteBuffer into = ByteBuffer.allocate((RECORDS + 1) * TlsChannel.RECORD_BYTES);
-                int reads = 0;
-                while (into.position() < RECORDS * RECORD_DATA_BYTES) {
-                    assertThat(reader.read(into, Integer.MAX_VALUE)).isTrue();
-                    reads++;
-                }
-
-                assertThat(reads).isLessThanOrEqualTo(RECORDS / 2);
+            ByteBuffer into = ByteBuffer.allocate((RECORDS + 1) * TlsChannel.RECORD_BYTES);
+            int reads = 0;
+            while (into.position() < RECORDS * RECORD_DATA_BYTES) {
+                assertThat(reader.read(into, Integer.MAX_VALUE)).isTrue();
+                reads++;
             }
-        }
+
+            assertThat(reads).isLessThanOrEqualTo(RECORDS / 2);
+        });
     }
 
     @Test
@@ -119,9 +100,12 @@ class TlsChannelTest {
         void between(TlsChannel writer, TlsChannel reader) throws IOException;
     }
 
+    /** The sockets have room for all that a test writes before anybody reads. */
     private static void connected(Talk talk) throws Exception {
         try (ServerSocketChannel server = ServerSocketChannel.open();
                 SocketChannel dialled = SocketChannel.open()) {
+            server.setOption(StandardSocketOptions.SO_RCVBUF, 2 * RECORDS * RECORD_DATA_BYTES);
+            dialled.setOption(StandardSocketOptions.SO_SNDBUF, 2 * RECORDS * RECORD_DATA_BYTES);
             server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             dialled.connect(server.getLocalAddress());
             try (SocketChannel accepted = server.accept()) {
