@@ -79,6 +79,7 @@ public final class Main extends GlobalOptions implements Runnable {
                 .setColorScheme(
                         CommandLine.Help.defaultColorScheme(Output.allowsColour(surroundings) ? Ansi.ON : Ansi.OFF))
                 .setAbbreviatedOptionsAllowed(false)
+                .setExpandAtFiles(false) // names and texts may begin with @
                 .setUsageHelpWidth(100)
                 .setUsageHelpLongOptionsMaxWidth(30)
                 .setExecutionStrategy(parsed -> run(parsed, main, surroundings))

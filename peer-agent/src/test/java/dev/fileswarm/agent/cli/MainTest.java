@@ -2,6 +2,8 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +43,15 @@ class MainTest {
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.err()).contains("\"" + typed + "\" is no command").contains("did you mean \"" + meant + "\"?");
         assertThat(ran.out()).isEmpty();
+    }
+
+    @Test
+    void a_word_that_begins_with_an_at_sign_is_not_read_from_a_file() throws IOException {
+        Path secret = Files.writeString(folder.resolve("secret"), "hunter2");
+
+        var ran = fileswarm.run("why", "@" + secret);
+
+        assertThat(ran.err()).contains("@" + secret).doesNotContain("hunter2");
     }
 
     @Test
