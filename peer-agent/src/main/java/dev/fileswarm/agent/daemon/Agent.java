@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.daemon;
 
+import dev.fileswarm.agent.diagnosis.Line;
 import dev.fileswarm.agent.download.PoolDialer;
 import dev.fileswarm.agent.fetch.DownloadBook;
 import dev.fileswarm.agent.fetch.Downloads;
@@ -152,7 +153,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     new HolderFinder(tracker, settings.name(), pool::peers, people::owners),
                     new PoolDialer(pool),
                     meetings,
-                    this::traffic,
+                    this::line,
                     told::say,
                     settings.storeFolder().resolve("streams")));
             downloads.listLeft();
@@ -288,6 +289,11 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public TrafficStatus traffic() {
         return TrafficStatus.of(traffic);
+    }
+
+    private Line line() {
+        Traffic.Flow down = traffic.down();
+        return new Line(down.limitBytesPerSecond(), Math.round(down.bytesPerSecond()), down.isOverdrawn());
     }
 
     @Override

@@ -13,7 +13,9 @@ public final class Diagnosis {
     /** A limit is met within a few per cent; this much below it, something else bounds. */
     private static final double AT_LIMIT = 0.85;
 
-    private static final double MUCH_WAITING = 0.3;
+    /** Hashing and writing run beside receiving, so they bound only where they next to never pause. */
+    private static final double MUCH_WAITING = 0.8;
+
     private static final double MUCH_LOSS = 0.02;
     private static final double SILENCE_SECONDS = 2;
 
@@ -72,7 +74,7 @@ public final class Diagnosis {
     /** What this machine can be blamed for. */
     private void findHere() {
         long limit = line.limitBytesPerSecond();
-        if (limit > 0 && line.bytesPerSecond() >= AT_LIMIT * limit)
+        if (limit > 0 && (line.bytesPerSecond() >= AT_LIMIT * limit || line.isOverdrawn()))
             findings.add(new Finding.YourLimit(limit, line.bytesPerSecond()));
         double waiting = waitingShare();
         if (waiting < MUCH_WAITING) return;

@@ -45,10 +45,10 @@ public sealed interface Finding {
     /** The limit that was set here. @param bytesPerSecond what comes to this agent in all */
     record YourLimit(long limitBytesPerSecond, long bytesPerSecond) implements Finding {}
 
-    /** This disk takes no more. @param share of the time that links wait for it */
+    /** This disk takes no more. @param share of the time that what came waits for it */
     record Disk(double share) implements Finding {}
 
-    /** This processor hashes no more. @param share of the time that links wait for it */
+    /** This processor hashes no more. @param share of the time that what came waits for it */
     record Processor(double share) implements Finding {}
 
     /** Datagrams are lost on the way from the peer that gives the most. @param share of the datagrams */

@@ -11,8 +11,8 @@ import dev.fileswarm.agent.model.PeerName;
  * @param silentSeconds since it gave anything, while something is asked of it or it has stalled
  * @param latencySeconds from a request to its first bytes; 0 while unknown
  * @param waitingShare of the time, in which what it sent waited for being hashed and written here
- * @param lossShare of the datagrams; 0 where what it gives comes over TCP; NaN where they are too few to tell
- * @param rttSeconds over UDP; 0 where what it gives comes over TCP
+ * @param lossShare of the datagrams; 0 where they are too few to tell
+ * @param rttSeconds over UDP; 0 likewise
  */
 public record SourceMeasurement(
         PeerName peer,

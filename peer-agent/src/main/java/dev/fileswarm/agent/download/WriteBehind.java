@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.download;
 
 import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.time.TimeSpent;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -46,6 +47,7 @@ final class WriteBehind {
     private final String threadName;
     private final Clock clock;
     private final Semaphore spareBytes;
+    private final TimeSpent worked;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progressed = lock.newCondition();
 
@@ -55,9 +57,6 @@ final class WriteBehind {
     private int borrowedBytes; // of spareBytes
     private boolean isWorking;
     private long idleSinceNanos;
-    private long waitedNanos;
-    private long waitingSinceNanos;
-    private boolean isWaiting;
 
     WriteBehind(String threadName, Clock clock) {
         this(threadName, clock, SPARE_BYTES);
@@ -67,6 +66,7 @@ final class WriteBehind {
         this.spareBytes = spareBytes;
         this.threadName = threadName;
         this.clock = clock;
+        this.worked = new TimeSpent(clock);
         this.idleSinceNanos = clock.nanos();
     }
 
@@ -92,7 +92,7 @@ final class WriteBehind {
         lock.lock();
         try {
             if (isWorking || clock.nanos() - idleSinceNanos < LEISURE_NANOS) return false;
-            isWorking = true;
+            beginWork();
             return true;
         } finally {
             lock.unlock();
@@ -107,11 +107,16 @@ final class WriteBehind {
         try {
             waiting.add(piece);
             if (isWorking) return;
-            isWorking = true;
+            beginWork();
         } finally {
             lock.unlock();
         }
         Thread.ofVirtual().name(threadName).start(this::workOff);
+    }
+
+    private void beginWork() {
+        isWorking = true;
+        worked.begin();
     }
 
     /** Waits until all that was put is done. */
@@ -136,12 +141,7 @@ final class WriteBehind {
     private void reserve(int lengthBytes) {
         lock.lock();
         try {
-            if (tryReserve(lengthBytes)) return;
-            isWaiting = true;
-            waitingSinceNanos = clock.nanos();
             while (!tryReserve(lengthBytes)) progressed.awaitUninterruptibly();
-            waitedNanos += clock.nanos() - waitingSinceNanos;
-            isWaiting = false;
         } finally {
             lock.unlock();
         }
@@ -165,14 +165,12 @@ final class WriteBehind {
         spareBytes.release(returnedBytes);
     }
 
-    /** How long the reader of the link has waited in all, up to now. */
-    long waitedNanos() {
-        lock.lock();
-        try {
-            return waitedNanos + (isWaiting ? clock.nanos() - waitingSinceNanos : 0);
-        } finally {
-            lock.unlock();
-        }
+    /**
+     * How long there has been work in all, up to now. The reader's waiting would not tell of a slow disk: less is asked for then than
+     * may wait here.
+     */
+    long workedNanos() {
+        return worked.nanos();
     }
 
     private void workOff() {
@@ -193,6 +191,7 @@ final class WriteBehind {
             Piece piece = waiting.poll();
             if (piece == null) {
                 isWorking = false;
+                worked.end();
                 idleSinceNanos = clock.nanos();
             }
             progressed.signalAll();

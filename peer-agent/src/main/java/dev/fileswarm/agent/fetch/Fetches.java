@@ -21,7 +21,6 @@ import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.WhyReport;
 import dev.fileswarm.agent.store.DownloadEntry;
 import dev.fileswarm.agent.store.PartFile;
@@ -65,7 +64,7 @@ public final class Fetches implements DownloadsService, AutoCloseable {
     private final SourceFinder finder;
     private final PeerDialer dialer;
     private final Meetings meetings;
-    private final Supplier<TrafficStatus> traffic;
+    private final Supplier<Line> line;
     private final Consumer<String> told;
     private final StreamFolder streamFolder;
     private final BlameList blames = new BlameList(Clock.system()::nanos);
@@ -81,11 +80,11 @@ public final class Fetches implements DownloadsService, AutoCloseable {
             SourceFinder finder,
             PeerDialer dialer,
             Meetings meetings,
-            Supplier<TrafficStatus> traffic,
+            Supplier<Line> line,
             Consumer<String> told,
             Path streamFolder) {
         this.meetings = meetings;
-        this.traffic = traffic;
+        this.line = line;
         this.told = told;
         this.downloads = downloads;
         this.unfinished = unfinished;
@@ -184,8 +183,7 @@ public final class Fetches implements DownloadsService, AutoCloseable {
 
     @Override
     public List<WhyReport> why(List<String> files) throws AgentException, InterruptedException {
-        TrafficStatus now = traffic.get();
-        return downloads.why(files, new Line(now.downLimit(), now.downBytesPerSecond()));
+        return downloads.why(files, line.get());
     }
 
     @Override

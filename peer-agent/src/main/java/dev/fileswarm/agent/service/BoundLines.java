@@ -21,7 +21,7 @@ public final class BoundLines {
             case Bound.NO_AGENT -> "no agent runs; \"fileswarm resume FILE\" or \"fileswarm peer\" goes on with it";
             case Bound.NAMING -> "this disk: everything is here, and is being written out and named";
             case Bound.TRACKER_AWAY -> "the tracker is away: " + bound.why();
-            case Bound.NO_SOURCE -> "no holder is online" + because(bound.why());
+            case Bound.NO_SOURCE -> "no holder can be reached" + because(bound.why());
             case Bound.REACHING -> "it begins: " + bound.why();
             case Bound.NO_MANIFEST -> "it begins: waiting for the chunks' hashes from a holder";
             case Bound.NO_HOLDER -> noHolder(bound);
@@ -31,9 +31,9 @@ public final class BoundLines {
             case Bound.YOUR_LIMIT ->
                 "your limit: " + Count.rate(bound.limitBytesPerSecond()) + ", and " + Count.rate(bound.bytesPerSecond())
                         + " come; \"fileswarm limit --down off\" lifts it";
-            case Bound.DISK -> "this disk: links wait for it " + percent(bound) + " of the time";
+            case Bound.DISK -> "this disk: what came waits for it " + percent(bound) + " of the time";
             case Bound.PROCESSOR ->
-                "this machine's processor: links wait for hashing " + percent(bound) + " of the time";
+                "this machine's processor: what came waits for hashing " + percent(bound) + " of the time";
             case Bound.LOSS ->
                 "loss: " + percent(bound) + " of what " + names(bound.peers())
                         + " sends is lost on the way (round trip " + millis(bound) + ")";

@@ -10,6 +10,8 @@ import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
+import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.time.TimeSpent;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
@@ -30,7 +32,7 @@ final class PartChunks {
     private final ChunkSet held;
 
     private final LongAdder hashingNanos = new LongAdder();
-    private final LongAdder writingNanos = new LongAdder();
+    private final TimeSpent writing = new TimeSpent(Clock.system());
 
     PartChunks(ChunkLayout layout, SteadyFile file, PartMap map) {
         this.layout = layout;
@@ -61,7 +63,7 @@ final class PartChunks {
     }
 
     WorkTimes workTimes() {
-        return new WorkTimes(hashingNanos.sum(), writingNanos.sum());
+        return new WorkTimes(hashingNanos.sum(), writing.nanos());
     }
 
     /** Takes over chunks that an earlier run verified and that were on the disk since. */
@@ -132,16 +134,27 @@ final class PartChunks {
                     hasher.hash(bytes.duplicate(), leaves, first * Digest.BYTES);
                 }
             }
-            long hashedNanos = System.nanoTime();
-            file.write(bytes, layout.offsetOf(part));
-            hashingNanos.add(hashedNanos - startNanos);
-            writingNanos.add(System.nanoTime() - hashedNanos);
+            hashingNanos.add(System.nanoTime() - startNanos);
+            onDisk(() -> file.write(bytes, layout.offsetOf(part)));
             first = claimed.nextSetBit(end);
         }
     }
 
     private void keepBlocks(ChunkProgress progress, BlockRun run) throws IOException {
-        progress.whileSteady(written -> map.keepBlocks(run, written));
+        onDisk(() -> progress.whileSteady(written -> map.keepBlocks(run, written)));
+    }
+
+    private interface DiskWork {
+        void run() throws IOException;
+    }
+
+    private void onDisk(DiskWork work) throws IOException {
+        writing.begin();
+        try {
+            work.run();
+        } finally {
+            writing.end();
+        }
     }
 
     private Accepted verify(ChunkIndex chunk, ChunkProgress progress, BitSet lastBlocks, Manifest manifest)

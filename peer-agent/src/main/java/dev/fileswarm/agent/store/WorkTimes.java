@@ -4,6 +4,6 @@ package dev.fileswarm.agent.store;
  * How long threads were at work on what came, in all.
  *
  * @param hashingNanos of the processor, about
- * @param writingNanos of the disk, where it makes writers wait
+ * @param writingNanos of the disk, where it makes writers wait; also those who still do
  */
 public record WorkTimes(long hashingNanos, long writingNanos) {}

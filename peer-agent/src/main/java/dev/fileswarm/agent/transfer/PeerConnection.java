@@ -235,6 +235,11 @@ final class PeerConnection implements Leading.Led {
         }
     }
 
+    @Override
+    public Datagrams datagrams() {
+        return Datagrams.of(laneFigures());
+    }
+
     /** How its lane does, or did; null if there has never been one that worked. */
     LaneFigures laneFigures() {
         lock.lock();

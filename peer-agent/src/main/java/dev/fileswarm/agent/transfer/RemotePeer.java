@@ -34,6 +34,9 @@ public interface RemotePeer {
     /** What came of a content that is followed, over which transport. */
     Carried carried(ContentId content);
 
+    /** What came over UDP, and what did not. */
+    Datagrams datagrams();
+
     /**
      * Ends following: open requests for this content are cancelled, and its follower hears nothing more.
      *

@@ -80,6 +80,12 @@ public final class Traffic {
             return measuredBytesPerSecond;
         }
 
+        /** Whether more was moved than the limit allows by now, as datagrams are that come unasked: until that is made good, all wait. */
+        public synchronized boolean isOverdrawn() {
+            long nowNanos = clock.nanos();
+            return limit.reserve(0, nowNanos) - nowNanos > RateLimit.CATCH_UP_NANOS;
+        }
+
         /** Counts bytes that are moved whatever the limit says; whoever awaits its turn then waits the longer. */
         public void count(long bytes) {
             move(bytes);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** One case for each thing that may bound a download, and those where several do. */
 class DiagnosisTest {
-    private static final Line UNLIMITED = new Line(0, 5_000_000);
+    private static final Line UNLIMITED = new Line(0, 5_000_000, false);
     private static final ChunkIndex SEVENTEEN = new ChunkIndex(17);
 
     /** A peer that sends a megabyte a second, and could not be asked for more. */
@@ -117,27 +117,39 @@ class DiagnosisTest {
 
     @Test
     void the_limit_bounds_it_when_about_so_much_comes() {
-        assertThat(Diagnosis.of(fetching(full("bob"), full("carol")), new Line(2_000_000, 1_950_000)))
+        assertThat(Diagnosis.of(fetching(full("bob"), full("carol")), new Line(2_000_000, 1_950_000, false)))
                 .containsExactly(new Finding.YourLimit(2_000_000, 1_950_000));
     }
 
     @Test
+    void holders_are_not_called_silent_while_the_limit_lets_nothing_in() {
+        assertThat(Diagnosis.of(fetching(silent("bob", 31)), new Line(16_384, 0, true)))
+                .containsExactly(new Finding.YourLimit(16_384, 0));
+    }
+
+    @Test
+    void hashing_and_writing_that_often_pause_bound_nothing() {
+        assertThat(find(fetching(waiting("bob", 0.6))))
+                .containsExactly(new Finding.OneLink(new PeerName("bob"), 1_000_000, 0.02));
+    }
+
+    @Test
     void a_limit_far_above_what_comes_bounds_nothing() {
-        assertThat(Diagnosis.of(fetching(full("bob"), full("carol")), new Line(20_000_000, 1_950_000)))
+        assertThat(Diagnosis.of(fetching(full("bob"), full("carol")), new Line(20_000_000, 1_950_000, false)))
                 .containsExactly(new Finding.EverybodyBusy(2, 0, 2_000_000));
     }
 
     @Test
     void the_disk_bounds_it_when_links_wait_and_writing_takes_the_time() {
-        Measurements slowDisk =
-                new Measurements(Stage.FETCHING, 9, List.of(waiting("bob", 0.6)), List.of(), 0, null, "", "", "", 0.8);
+        Measurements slowDisk = new Measurements(
+                Stage.FETCHING, 9, List.of(waiting("bob", 0.875)), List.of(), 0, null, "", "", "", 0.8);
 
-        assertThat(find(slowDisk)).containsExactly(new Finding.Disk(0.6));
+        assertThat(find(slowDisk)).containsExactly(new Finding.Disk(0.875));
     }
 
     @Test
     void the_processor_bounds_it_when_links_wait_and_hashing_takes_the_time() {
-        assertThat(find(fetching(waiting("bob", 0.6)))).containsExactly(new Finding.Processor(0.6));
+        assertThat(find(fetching(waiting("bob", 0.875)))).containsExactly(new Finding.Processor(0.875));
     }
 
     @Test

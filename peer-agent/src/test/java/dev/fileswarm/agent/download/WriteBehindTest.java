@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class WriteBehindTest {
@@ -87,6 +89,20 @@ class WriteBehindTest {
         assertThat(spareBytes.availablePermits()).isEqualTo(2 * FRAME_BYTES);
     }
 
+    @Test
+    void work_counts_while_it_lasts_though_the_reader_is_not_held_back() {
+        CountDownLatch disk = new CountDownLatch(1);
+
+        behind.put(ByteBuffer.allocate(FRAME_BYTES), _ -> awaitQuietly(disk));
+        clock.advance(Duration.ofSeconds(3));
+        assertThat(Duration.ofNanos(behind.workedNanos())).hasSeconds(3);
+
+        disk.countDown();
+        behind.drain();
+        clock.advance(Duration.ofSeconds(5));
+        assertThat(Duration.ofNanos(behind.workedNanos())).hasSeconds(3);
+    }
+
     private Thread putUntilHeldBack(WriteBehind link, CountDownLatch disk, AtomicInteger put) {
         Thread reader = Thread.ofVirtual().start(() -> {
             for (int number = 0; number < 8; number++) {
@@ -94,10 +110,7 @@ class WriteBehindTest {
                 put.incrementAndGet();
             }
         });
-        Await.until(() -> {
-            clock.advance(Duration.ofNanos(1));
-            return link.waitedNanos() > 0;
-        });
+        Await.until(() -> LockSupport.getBlocker(reader) instanceof Condition);
         return reader;
     }
 

@@ -281,6 +281,11 @@ public final class SimulatedEnd implements Leading.Led {
     }
 
     @Override
+    public Datagrams datagrams() {
+        return Datagrams.NONE;
+    }
+
+    @Override
     public Carried carried(ContentId content) {
         return Carried.NOTHING;
     }
