@@ -25,10 +25,10 @@ final class RateLimit {
         return bytesPerSecond;
     }
 
-    /** Changes the bound; what is reserved stays so. */
+    /** Another bound begins afresh: what was reserved under a low one would hold up a high one for minutes. */
     void bytesPerSecond(long rate) {
         if (rate < 0) throw new IllegalArgumentException("a limit of " + rate + " bytes a second");
-        if (bytesPerSecond == OFF) isStarted = false;
+        if (rate != bytesPerSecond) isStarted = false;
         bytesPerSecond = rate;
     }
 

@@ -40,6 +40,9 @@ public final class Traffic {
         private long markNanos; // guarded by this
         private double measuredBytesPerSecond; // guarded by this
 
+        /** From when on bytes may be moved, while the limit stays as it was. */
+        private record Turn(long dueNanos, long limitBytesPerSecond) {}
+
         private Flow(Clock clock) {
             this.clock = clock;
             this.markNanos = clock.nanos();
@@ -93,28 +96,25 @@ public final class Traffic {
 
         /** Counts bytes, and waits until they may be moved. */
         public void await(long bytes) throws IOException {
-            waitUntil(move(bytes));
+            waitFor(move(bytes));
         }
 
         /** Waits for a turn without taking it. */
         public void awaitTurn() throws IOException {
-            long dueNanos;
-            synchronized (this) {
-                dueNanos = limit.reserve(0, clock.nanos());
-            }
-            waitUntil(dueNanos);
+            waitFor(move(0));
         }
 
-        /** Counts bytes. @return from when on they may be moved */
-        private synchronized long move(long bytes) {
+        /** Counts bytes, and reserves their time. */
+        private synchronized Turn move(long bytes) {
             long nowNanos = clock.nanos();
             measure(nowNanos);
             totalBytes += bytes;
-            return limit.reserve(bytes, nowNanos);
+            return new Turn(limit.reserve(bytes, nowNanos), limit.bytesPerSecond());
         }
 
-        private void waitUntil(long dueNanos) throws IOException {
-            for (long left = dueNanos - clock.nanos(); left > 0; left = dueNanos - clock.nanos()) {
+        private void waitFor(Turn turn) throws IOException {
+            for (long left = turn.dueNanos() - clock.nanos(); left > 0; left = turn.dueNanos() - clock.nanos()) {
+                if (limitBytesPerSecond() != turn.limitBytesPerSecond()) return;
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
                 LockSupport.parkNanos(this, Math.min(left, TimeUnit.SECONDS.toNanos(1)));
             }

@@ -81,11 +81,12 @@ class RateLimitTest {
     @Test
     void a_change_holds_from_then_on() {
         limit.bytesPerSecond(1_000);
-        limit.reserve(100, 0);
+        limit.reserve(100_000, 0);
         limit.bytesPerSecond(10_000);
         limit.reserve(1_000, 0);
+        limit.bytesPerSecond(10_000); // which is none
 
-        assertThat(limit.reserve(1, 0)).isEqualTo(200_000_000L);
+        assertThat(limit.reserve(1, 0)).isEqualTo(100_000_000L);
 
         limit.bytesPerSecond(RateLimit.OFF);
 

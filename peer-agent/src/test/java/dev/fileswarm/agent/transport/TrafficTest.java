@@ -3,14 +3,37 @@ package dev.fileswarm.agent.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.time.HandSetClock;
+import dev.fileswarm.agent.transfer.Await;
 import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrafficTest {
+    private final HandSetClock clock = new HandSetClock();
+    private final Traffic.Flow down = new Traffic(clock).down();
+
+    @ParameterizedTest
+    @ValueSource(longs = {RateLimit.OFF, 10_000_000})
+    void who_waits_for_a_low_limit_goes_on_when_that_is_changed(long bytesPerSecond) throws Exception {
+        down.limitBytesPerSecond(20_000);
+        down.count(2_000_000);
+        FutureTask<Void> turn = new FutureTask<>(() -> {
+            down.awaitTurn();
+            return null;
+        });
+        Thread reader = Thread.ofVirtual().start(turn);
+        Await.until(() -> LockSupport.getBlocker(reader) == down);
+
+        down.limitBytesPerSecond(bytesPerSecond);
+
+        assertThat(turn).succeedsWithin(Duration.ofSeconds(20)); // though the clock stands still
+    }
+
     @Test
     void a_limit_is_overdrawn_until_what_came_beyond_it_has_had_its_time() {
-        HandSetClock clock = new HandSetClock();
-        Traffic.Flow down = new Traffic(clock).down();
         down.count(1_000_000);
         assertThat(down.isOverdrawn()).isFalse();
 
