@@ -1,0 +1,209 @@
+"""What the benchmarks over hosts share: hosts with their own addresses and rates on this machine, and agents on them."""
+import collections
+import ctypes
+import http.client
+import json
+import os
+import shutil
+import signal
+import struct
+import subprocess
+import sys
+import time
+
+HERE = os.path.dirname(os.path.realpath(__file__))
+FILESWARM = os.path.join(HERE, "..", "fileswarm")
+CLONE_NEWNET = 0x40000000
+LIBC = ctypes.CDLL(None, use_errno=True)
+
+Counters = collections.namedtuple("Counters", "sent sent_packets received received_packets")
+
+
+def fail(why):
+    sys.exit(f"{os.path.basename(sys.argv[0])}: {why}")
+
+
+def run(*words):
+    done = subprocess.run(words, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+    if done.returncode:
+        fail(" ".join(words) + ": " + done.stderr.strip())
+
+
+def require_hosts():
+    """Ends the program where hosts cannot be made; else has it remove them, and their processes, also when it is told to end."""
+    if os.geteuid() != 0:
+        fail("needs root: network namespaces and rates are the kernel's")
+    if not shutil.which("tc") or not shutil.which("ip"):
+        fail("needs iproute2 (ip and tc)")
+    signal.signal(signal.SIGTERM, lambda *_: fail("ended"))
+
+
+def require_fileswarm():
+    if subprocess.run([FILESWARM, "--version"], stdout=subprocess.DEVNULL).returncode:  # builds what is missing
+        fail("fileswarm cannot be run")
+
+
+def random_file(path, mib):
+    with open(path, "wb") as out:
+        for _ in range(mib):
+            out.write(os.urandom(1 << 20))
+
+
+class Network:
+    """Hosts (network namespaces) on one switch, each with a token bucket each way; host 0 is not shaped."""
+
+    def __init__(self, hosts):
+        self.prefix = f"fsw{os.getpid() % 10000}-"
+        self.hosts = hosts
+        self.switch = self.prefix + "switch"
+
+    def build(self, up, down):
+        run("ip", "netns", "add", self.switch)
+        run("ip", "-n", self.switch, "link", "add", "sw", "type", "bridge")
+        run("ip", "-n", self.switch, "link", "set", "sw", "up")
+        for host in range(self.hosts):
+            name = self.name(host)
+            run("ip", "netns", "add", name)
+            run("ip", "link", "add", "eth0", "netns", name, "type", "veth", "peer", "name", f"port{host}", "netns", self.switch)
+            run("ip", "-n", self.switch, "link", "set", f"port{host}", "master", "sw", "up")
+            run("ip", "-n", name, "addr", "add", self.address(host) + "/24", "dev", "eth0")
+            run("ip", "-n", name, "link", "set", "eth0", "up")
+            run("ip", "-n", name, "link", "set", "lo", "up")
+            if host:
+                self.shape(name, "eth0", up)
+                self.shape(self.switch, f"port{host}", down)
+
+    def wire_directly(self, one, other):
+        """What these two hosts say to each other no longer passes the switch."""
+        run("ip", "link", "add", f"to{other}", "netns", self.name(one), "type", "veth", "peer", "name", f"to{one}", "netns", self.name(other))
+        for here, there in ((one, other), (other, one)):
+            run("ip", "-n", self.name(here), "link", "set", f"to{there}", "up")
+            run("ip", "-n", self.name(here), "route", "add", self.address(there), "dev", f"to{there}", "src", self.address(here))
+
+    @staticmethod
+    def shape(namespace, device, mbit):
+        run("tc", "-n", namespace, "qdisc", "add", "dev", device, "root", "tbf", "rate", f"{mbit}mbit", "burst", "256kb",
+            "latency", "40ms")
+
+    def name(self, host):
+        return f"{self.prefix}{host}"
+
+    @staticmethod
+    def address(host):
+        return f"10.77.0.{host + 1}"
+
+    def enter(self, host):
+        """Puts the calling thread on a host."""
+        with open("/run/netns/" + self.name(host)) as namespace:
+            if LIBC.setns(namespace.fileno(), CLONE_NEWNET):
+                fail("cannot enter a network namespace: " + os.strerror(ctypes.get_errno()))
+
+    def counters(self):
+        """For each host the bytes and packets that it has sent, and those that it has received; the calling thread is on the switch."""
+        with open("/proc/thread-self/net/dev") as table:
+            ports = {name.strip(): counts.split() for name, _, counts in (line.partition(":") for line in table)}
+        return [Counters(*(int(ports[f"port{host}"][column]) for column in (0, 1, 8, 9))) for host in range(self.hosts)]
+
+    def start(self, host, words, log):
+        command = ["ip", "netns", "exec", self.name(host), *words]
+        return subprocess.Popen(command, stdout=log, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL)
+
+    def close(self):
+        for host in range(self.hosts):
+            subprocess.run(["ip", "netns", "del", self.name(host)], stderr=subprocess.DEVNULL)
+        subprocess.run(["ip", "netns", "del", self.switch], stderr=subprocess.DEVNULL)
+
+
+class Agents:
+    """A tracker on host 0, and an agent on each other host; that on host 1 offers the files."""
+
+    def __init__(self, network, work):
+        self.network, self.work = network, work
+        self.processes = {}
+
+    def start(self, files):
+        network, work = self.network, self.work
+        self.environment()
+        tracker_log = open(os.path.join(work, "tracker.log"), "w")
+        tracker = self.processes[0] = network.start(0, [
+            FILESWARM, "tracker", "--bind", network.address(0), "--open", "--insecure-http", "--port", "8420", "--management-port", "0",
+            "--data", os.path.join(work, "tracker")], tracker_log)
+        self.await_line(os.path.join(work, "tracker.log"), "tracker listening on", tracker)
+        for host in range(1, network.hosts):
+            subprocess.run(self.on(host, "register", self.peer(host), "-q"), check=True)
+        for host in range(1, network.hosts):
+            self.launch(host)
+        for host in range(1, network.hosts):
+            self.await_agent(host)
+        seeds = subprocess.run(self.on(1, "offer", "--json", *files), check=True, capture_output=True, text=True)
+        self.contents = {}
+        for line in seeds.stdout.splitlines():
+            event = json.loads(line)
+            if event["type"] == "offered":
+                self.contents[event["share"]["path"]] = event["share"]["content"]
+
+    def environment(self):
+        os.environ["FILESWARM_TRACKER"] = f"http://{self.network.address(0)}:8420"
+        os.environ["FILESWARM_NO_BUILD"] = "1"
+
+    @staticmethod
+    def peer(host):
+        return "seed" if host == 1 else f"peer{host - 1:02}"
+
+    def home(self, host):
+        return os.path.join(self.work, f"home-{host}")
+
+    def on(self, host, *words):
+        return ["ip", "netns", "exec", self.network.name(host), FILESWARM, "--home", self.home(host), *words]
+
+    def launch(self, host):
+        with open(os.path.join(self.work, f"agent-{host}.log"), "a") as log:
+            command = self.on(host, "peer", self.peer(host))
+            self.processes[host] = subprocess.Popen(command, stdout=log, stderr=log, stdin=subprocess.DEVNULL)
+
+    def await_agent(self, host):
+        while not os.path.exists(os.path.join(self.home(host), "agent.json")):
+            if self.processes[host].poll() is not None:
+                fail(f"agent {host} ended: {self.last_lines(host)}")
+            time.sleep(0.05)
+        self.await_line(os.path.join(self.work, f"agent-{host}.log"), "is online", self.processes[host])
+
+    def await_line(self, path, words, process):
+        while words not in open(path).read():
+            if process.poll() is not None:
+                fail(f"a process ended: {open(path).read()}")
+            time.sleep(0.05)
+
+    def call(self, host, path, body=None):
+        """Asks the local API; the calling thread is on the host. Yields (seconds, kind, value) of each part of the answer."""
+        with open(os.path.join(self.home(host), "agent.json")) as file:
+            address = json.load(file)
+        connection = http.client.HTTPConnection("127.0.0.1", address["port"])
+        headers = {"Authorization": "Bearer " + address["token"], "Content-Type": "application/json"}
+        connection.request("POST" if body else "GET", "/api/" + path, json.dumps(body) if body else None, headers)
+        answer = connection.getresponse()
+        while head := answer.read(5):
+            kind, length = struct.unpack(">BI", head)
+            value = json.loads(answer.read(length))
+            yield time.monotonic(), kind, value
+            if kind >= 3:
+                break
+        connection.close()
+
+    def traffic(self, host):
+        self.network.enter(host)
+        return next(value for _, _, value in self.call(host, "traffic"))
+
+    def last_lines(self, host):
+        with open(os.path.join(self.work, f"agent-{host}.log")) as log:
+            return "".join(log.readlines()[-40:])
+
+    def close(self):
+        agents_first = sorted(self.processes.items(), reverse=True)
+        for _, process in agents_first:
+            process.terminate()
+        for _, process in agents_first:
+            try:
+                process.wait(20)
+            except subprocess.TimeoutExpired:
+                process.kill()
