@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.daemon;
 
-import dev.fileswarm.agent.diagnosis.Line;
 import dev.fileswarm.agent.download.PoolDialer;
 import dev.fileswarm.agent.fetch.DownloadBook;
 import dev.fileswarm.agent.fetch.Downloads;
@@ -52,6 +51,7 @@ import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.transfer.DownLine;
 import dev.fileswarm.agent.transfer.KnownPeers;
 import dev.fileswarm.agent.transfer.Membership;
 import dev.fileswarm.agent.transfer.PeerPool;
@@ -153,7 +153,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     new HolderFinder(tracker, settings.name(), pool::peers, people::owners),
                     new PoolDialer(pool),
                     meetings,
-                    this::line,
+                    new DownLine(traffic),
                     told::say,
                     settings.storeFolder().resolve("streams")));
             downloads.listLeft();
@@ -289,11 +289,6 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public TrafficStatus traffic() {
         return TrafficStatus.of(traffic);
-    }
-
-    private Line line() {
-        Traffic.Flow down = traffic.down();
-        return new Line(down.limitBytesPerSecond(), Math.round(down.bytesPerSecond()), down.isOverdrawn());
     }
 
     @Override

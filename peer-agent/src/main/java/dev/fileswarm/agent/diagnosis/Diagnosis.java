@@ -44,7 +44,7 @@ public final class Diagnosis {
             case NAMING -> findings.add(new Finding.Naming());
             case WITHOUT_MANIFEST -> {
                 if (measured.sources().isEmpty()) findNobody();
-                else findings.add(new Finding.NoManifest());
+                else findWithoutManifest();
             }
             case FETCHING -> {
                 if (measured.sources().isEmpty()) findNobody();
@@ -59,9 +59,15 @@ public final class Diagnosis {
         else findings.add(new Finding.NoSource(measured.whyNobody()));
     }
 
+    private void findWithoutManifest() {
+        findLimit();
+        findings.add(new Finding.NoManifest());
+    }
+
     private void findAmongSources() {
         if (!useful.isEmpty()) {
-            findHere();
+            findLimit();
+            findMachine();
             loss().ifPresent(findings::add);
             if (findings.isEmpty()) findings.add(atThem());
         }
@@ -71,11 +77,13 @@ public final class Diagnosis {
         if (!measured.trackerTrouble().isEmpty()) findings.add(new Finding.TrackerAway(measured.trackerTrouble()));
     }
 
-    /** What this machine can be blamed for. */
-    private void findHere() {
+    private void findLimit() {
         long limit = line.limitBytesPerSecond();
-        if (limit > 0 && (line.bytesPerSecond() >= AT_LIMIT * limit || line.isOverdrawn()))
-            findings.add(new Finding.YourLimit(limit, line.bytesPerSecond()));
+        boolean isReached = measured.isHeldBack() || line.isOverdrawn() || line.bytesPerSecond() >= AT_LIMIT * limit;
+        if (limit > 0 && isReached) findings.add(new Finding.YourLimit(limit, line.bytesPerSecond()));
+    }
+
+    private void findMachine() {
         double waiting = waitingShare();
         if (waiting < MUCH_WAITING) return;
         findings.add(measured.writingShare() >= 0.5 ? new Finding.Disk(waiting) : new Finding.Processor(waiting));

@@ -16,6 +16,7 @@ import java.util.List;
  * @param reaching what is being done to reach somebody, empty where nothing is
  * @param whyNobody why nobody is linked; empty where nothing is known
  * @param writingShare of the time that work on what came took, the share of the disk; the rest is the processor's
+ * @param isHeldBack whether it would ask for more, but for the agent's limit
  */
 public record Measurements(
         Stage stage,
@@ -27,7 +28,8 @@ public record Measurements(
         String trackerTrouble,
         String reaching,
         String whyNobody,
-        double writingShare) {
+        double writingShare,
+        boolean isHeldBack) {
     /** What a download that runs may be at. */
     public enum Stage {
         PAUSED,

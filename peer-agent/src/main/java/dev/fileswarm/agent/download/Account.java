@@ -69,7 +69,8 @@ final class Account {
                 sources.trackerTrouble(),
                 sources.reaching(),
                 sources.whyNobody(),
-                writingShare);
+                writingShare,
+                selection.isHeldBack());
     }
 
     private static SourceMeasurement source(QueueState queue, long bytesPerSecond, LinkGauge link) {

@@ -67,8 +67,8 @@ final class Download {
         this.lastActiveNanos = nowNanos;
         this.waitingSinceNanos = nowNanos;
         this.selection = plan.isInOrder()
-                ? Selection.inOrder(layout, chunks.missing())
-                : Selection.rarestFirst(layout, chunks.missing(), plan.seed());
+                ? Selection.inOrder(layout, chunks.missing(), plan.limit())
+                : Selection.rarestFirst(layout, chunks.missing(), plan.limit(), plan.seed());
         this.sources = new Sources(plan.onlyFrom(), plan.seed(), nowNanos);
         this.manifestFetch = new ManifestFetch(plan.content(), manifest, () -> --lastHashAsk);
         this.badChunks = new BadChunks(() -> --lastHashAsk);
@@ -190,8 +190,8 @@ final class Download {
         if (!manifestFetch.isDone()) {
             if (manifestFetch.isWorking()) target = DownloadState.FETCHING_MANIFEST;
         } else {
-            if (selection.isExpectingBlocks() || !badChunks.isEmpty() || readAhead.waitsForReader())
-                lastActiveNanos = nowNanos;
+            boolean isFetching = selection.isExpectingBlocks() || selection.isHeldBack();
+            if (isFetching || !badChunks.isEmpty() || readAhead.waitsForReader()) lastActiveNanos = nowNanos;
             boolean isWorking = state == DownloadState.TRANSFERRING || lastActiveNanos == nowNanos;
             if (isWorking && nowNanos - lastActiveNanos < IDLE_NANOS) target = DownloadState.TRANSFERRING;
         }

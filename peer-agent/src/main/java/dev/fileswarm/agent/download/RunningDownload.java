@@ -43,7 +43,9 @@ public final class RunningDownload {
     private static final Logger log = LoggerFactory.getLogger(RunningDownload.class);
     private static final int QUEUE_EVENTS = 4_096;
     private static final int BATCH_EVENTS = 512;
-    private static final long TICK_MILLIS = 100;
+
+    /** No longer than a limit makes good: a download that waits for its turn learns of it by a tick. */
+    static final long TICK_MILLIS = 100;
 
     /**
      * Between two turns of the owner, once blocks come. A turn for each event would wake it, a link's writer and the other side's

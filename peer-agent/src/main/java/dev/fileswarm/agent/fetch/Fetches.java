@@ -26,6 +26,7 @@ import dev.fileswarm.agent.store.DownloadEntry;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.transfer.DownLine;
 import dev.fileswarm.agent.transfer.RemotePeer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,7 +41,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +64,7 @@ public final class Fetches implements DownloadsService, AutoCloseable {
     private final SourceFinder finder;
     private final PeerDialer dialer;
     private final Meetings meetings;
-    private final Supplier<Line> line;
+    private final DownLine line;
     private final Consumer<String> told;
     private final StreamFolder streamFolder;
     private final BlameList blames = new BlameList(Clock.system()::nanos);
@@ -80,7 +80,7 @@ public final class Fetches implements DownloadsService, AutoCloseable {
             SourceFinder finder,
             PeerDialer dialer,
             Meetings meetings,
-            Supplier<Line> line,
+            DownLine line,
             Consumer<String> told,
             Path streamFolder) {
         this.meetings = meetings;
@@ -183,7 +183,7 @@ public final class Fetches implements DownloadsService, AutoCloseable {
 
     @Override
     public List<WhyReport> why(List<String> files) throws AgentException, InterruptedException {
-        return downloads.why(files, line.get());
+        return downloads.why(files, new Line(line.limitBytesPerSecond(), line.bytesPerSecond(), line.isOverdrawn()));
     }
 
     @Override
@@ -400,7 +400,7 @@ public final class Fetches implements DownloadsService, AutoCloseable {
             SourceFinder asked =
                     plan.onlyFrom().isPresent() ? finder : new BlamelessFinder(finder, blames, reporter::note);
             RunningDownload download =
-                    RunningDownload.start(plan, part, target, asked, dialer, reporter, Clock.system());
+                    RunningDownload.start(plan.within(line), part, target, asked, dialer, reporter, Clock.system());
             Consumer<RemotePeer> meeting = peer -> {
                 if (blames.whyNot(peer.name(), plan.content()).isEmpty()) download.met(peer);
             };

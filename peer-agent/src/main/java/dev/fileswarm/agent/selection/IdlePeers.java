@@ -40,7 +40,7 @@ final class IdlePeers {
     }
 
     private void repeatAt(PeerQueue idle, long nowNanos, List<Step> steps) {
-        int maxBlocks = idle.roomBlocks(nowNanos);
+        int maxBlocks = asks.roomBlocks(idle, nowNanos);
         // what the only holder suggests is to come from it, whoever else claimed to hold it
         double leadSeconds = idle.isLed() || board.isNothingFree() ? 0 : LEAD_SECONDS;
         long copies = idle.asks.values().stream().filter(OpenAsk::isCopy).count();
@@ -52,13 +52,14 @@ final class IdlePeers {
                 idle.nextTakeoverNanos = nowNanos + TAKEOVER_PAUSE_NANOS;
                 return;
             }
+            if (!asks.admit(original.chunk, endGame.run(), nowNanos)) return;
             OpenAsk copy = original.copy();
             if (copy != null) { // that peer has not shown yet that it gives anything: let a third do it
                 copy.peer.doubted();
                 takeBack(copy, steps);
             }
             steps.add(asks.ask(idle, original.chunk, endGame.run(), original, nowNanos));
-            maxBlocks = idle.roomBlocks(nowNanos);
+            maxBlocks = asks.roomBlocks(idle, nowNanos);
             copies++;
         }
     }

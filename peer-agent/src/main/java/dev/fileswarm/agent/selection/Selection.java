@@ -24,27 +24,29 @@ public final class Selection {
     private final ChunkBoard board;
     private final Rarity rarity;
     private final Map<PeerName, PeerQueue> peers = new LinkedHashMap<>();
+    private final AskPace pace;
     private final OpenAsks asks;
     private final IdlePeers idlePeers;
 
-    private Selection(ChunkLayout layout, ChunkBoard board) {
+    private Selection(ChunkLayout layout, ChunkBoard board, DownLimit limit) {
         this.chunkCount = layout.chunkCount();
         this.board = board;
         this.rarity = board.rarity;
-        this.asks = new OpenAsks(board);
+        this.pace = new AskPace(limit);
+        this.asks = new OpenAsks(board, pace);
         this.idlePeers = new IdlePeers(peers.values(), board, asks);
     }
 
     /** @param missing the chunks that are wanted and not held yet */
-    public static Selection rarestFirst(ChunkLayout layout, ChunkSet missing, long seed) {
+    public static Selection rarestFirst(ChunkLayout layout, ChunkSet missing, DownLimit limit, long seed) {
         ChunkOrder order = ChunkOrder.shuffled(layout.chunkCount(), seed);
-        return new Selection(layout, new ChunkBoard(layout, missing, false, order));
+        return new Selection(layout, new ChunkBoard(layout, missing, false, order), limit);
     }
 
     /** Chunks in the order of the file, and none at or after {@link #lookAheadTo}. */
-    public static Selection inOrder(ChunkLayout layout, ChunkSet missing) {
+    public static Selection inOrder(ChunkLayout layout, ChunkSet missing, DownLimit limit) {
         ChunkOrder order = ChunkOrder.inFileOrder(layout.chunkCount());
-        return new Selection(layout, new ChunkBoard(layout, missing, true, order));
+        return new Selection(layout, new ChunkBoard(layout, missing, true, order), limit);
     }
 
     /** Moves the end of what is asked for in order. */
@@ -197,6 +199,7 @@ public final class Selection {
 
     /** What to ask and to withdraw now. */
     public List<Step> next(long nowNanos) {
+        pace.beginRound();
         for (PeerQueue peer : peers.values()) {
             peer.endLeadingIfSilent(nowNanos);
             if (!peer.hasStalled(nowNanos)) continue;
@@ -224,6 +227,11 @@ public final class Selection {
     /** Whether anything is asked from somebody who is not known to have stalled. */
     public boolean isExpectingBlocks() {
         return peers.values().stream().anyMatch(peer -> !peer.asks.isEmpty() && !peer.isProbed());
+    }
+
+    /** Whether more would be asked for, but for the limit on what this agent receives. */
+    public boolean isHeldBack() {
+        return pace.isHeldBack();
     }
 
     /** How many of the missing chunks no joined peer holds. */
@@ -289,15 +297,17 @@ public final class Selection {
     }
 
     private boolean askFreeRun(PeerQueue peer, long nowNanos, List<Step> steps) {
-        int maxBlocks = peer.roomBlocks(nowNanos);
+        int maxBlocks = asks.roomBlocks(peer, nowNanos);
         if (maxBlocks == 0) return false;
         BegunChunk chunk = board.chunkFor(peer);
         if (chunk == null) {
             peer.nothingFoundAt = board.supply();
             return false;
         }
+        BlockRun run = chunk.freeRun(maxBlocks);
+        if (!asks.admit(chunk, run, nowNanos)) return false;
         peer.current = chunk;
-        steps.add(asks.ask(peer, chunk, chunk.freeRun(maxBlocks), null, nowNanos));
+        steps.add(asks.ask(peer, chunk, run, null, nowNanos));
         return true;
     }
 

@@ -44,7 +44,16 @@ final class RateLimit {
         long earliestNanos = nowNanos - CATCH_UP_NANOS;
         long startNanos = isStarted && nextNanos - earliestNanos > 0 ? nextNanos : isStarted ? earliestNanos : nowNanos;
         isStarted = true;
-        nextNanos = startNanos + (long) (bytes * 1e9 / bytesPerSecond);
+        nextNanos = startNanos + nanosOf(bytes);
         return startNanos;
+    }
+
+    /** So many of the reserved bytes are not moved after all. */
+    void release(long bytes) {
+        if (bytesPerSecond != OFF) nextNanos -= nanosOf(bytes);
+    }
+
+    private long nanosOf(long bytes) {
+        return (long) (bytes * 1e9 / bytesPerSecond);
     }
 }

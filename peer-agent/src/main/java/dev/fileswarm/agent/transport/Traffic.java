@@ -12,11 +12,11 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Traffic {
     private final Flow up;
-    private final Flow down;
+    private final Inflow down;
 
     public Traffic(Clock clock) {
         this.up = new Flow(clock);
-        this.down = new Flow(clock);
+        this.down = new Inflow(clock);
     }
 
     /** What is sent. */
@@ -25,12 +25,43 @@ public final class Traffic {
     }
 
     /** What is received. */
-    public Flow down() {
+    public Inflow down() {
         return down;
     }
 
+    /** What is received: bounded where it is read, and before that where it is asked for. */
+    public static final class Inflow extends Flow {
+        private final AskLimit asks = new AskLimit(); // guarded by this
+
+        private Inflow(Clock clock) {
+            super(clock);
+        }
+
+        @Override
+        public synchronized void limitBytesPerSecond(long rate) {
+            super.limitBytesPerSecond(rate);
+            asks.bytesPerSecond(rate);
+        }
+
+        /** @return from when on so many bytes may be asked of other peers; bookings are served in their order */
+        public synchronized long book(long bytes, long nowNanos) {
+            return asks.book(bytes, nowNanos);
+        }
+
+        /** So many of the booked bytes will not come. */
+        public synchronized void unbook(long bytes) {
+            asks.unbook(bytes);
+        }
+
+        @Override
+        void moved(long bytes, long nowNanos) {
+            super.moved(bytes, nowNanos);
+            asks.came(bytes, nowNanos);
+        }
+    }
+
     /** One direction. */
-    public static final class Flow {
+    public static sealed class Flow permits Inflow {
         private static final long RATE_NANOS = 2_000_000_000L;
 
         private final Clock clock;
@@ -107,9 +138,14 @@ public final class Traffic {
         /** Counts bytes, and reserves their time. */
         private synchronized Turn move(long bytes) {
             long nowNanos = clock.nanos();
+            moved(bytes, nowNanos);
+            return new Turn(limit.reserve(bytes, nowNanos), limit.bytesPerSecond());
+        }
+
+        /** Called with the monitor held. */
+        void moved(long bytes, long nowNanos) {
             measure(nowNanos);
             totalBytes += bytes;
-            return new Turn(limit.reserve(bytes, nowNanos), limit.bytesPerSecond());
         }
 
         private void waitFor(Turn turn) throws IOException {

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.cli;
 
+import static dev.fileswarm.agent.cli.AgentHomes.succeed;
+import static dev.fileswarm.agent.model.ChunkLayout.BLOCK_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,16 +19,15 @@ class WhyCommandTest {
     @TempDir
     Path folder;
 
-    private final List<Thread> agents = new ArrayList<>();
-    private FakeTracker tracker;
+    private AgentHomes homes;
     private CommandLineRunner anna;
     private CommandLineRunner ben;
 
     @BeforeEach
     void offerAFile() throws IOException {
-        tracker = FakeTracker.start();
-        anna = agent("anna");
-        ben = agent("ben");
+        homes = new AgentHomes(folder);
+        anna = homes.online("anna");
+        ben = homes.online("ben");
         succeed(
                 anna,
                 "offer",
@@ -37,52 +36,42 @@ class WhyCommandTest {
 
     @AfterEach
     void stop() throws InterruptedException {
-        anna.run("stop");
-        ben.run("stop");
-        for (Thread agent : agents) agent.join();
-        tracker.close();
+        homes.stop();
     }
 
     @Test
     void a_holder_that_sends_slowly_is_named() throws IOException {
         succeed(anna, "limit", "--up", "200KB/s");
 
-        fetch("tcp");
+        fetch();
 
         Await.until(() -> why().contains("the link to anna, which alone has what is missing"));
     }
 
     @Test
-    void the_own_limit_is_named_also_while_it_makes_good_what_came_in_one_burst() throws IOException {
+    void the_own_limit_is_named_and_no_more_is_asked_for_than_it_allows() throws IOException {
         succeed(ben, "limit", "--down", "16KiB/s");
+        long startNanos = System.nanoTime();
 
-        fetch("udp");
+        fetch();
 
-        Await.until(() -> why().contains("your limit: 16 kB/s, and 0 kB/s come"));
+        Await.until(() -> why().contains("your limit: 16 kB/s") && bytes(ben, "down") > 2 * BLOCK_BYTES);
+        long sentBytes = bytes(anna, "up");
+        long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+        assertThat(sentBytes).isLessThan((seconds + 4) * BLOCK_BYTES);
     }
 
-    private void fetch(String transport) throws IOException {
+    private void fetch() throws IOException {
         Path into = Files.createDirectory(folder.resolve("into"));
-        succeed(ben, "get", "a.bin", "--background", "--transport", transport, "--into", into.toString());
+        succeed(ben, "get", "a.bin", "--background", "--into", into.toString());
+    }
+
+    private static long bytes(CommandLineRunner home, String direction) {
+        return Long.parseLong(
+                home.run("limit", "--json").out().replaceAll("(?s).*\"" + direction + "Bytes\":(\\d+).*", "$1"));
     }
 
     private String why() {
         return ben.run("why", "a.bin").out();
-    }
-
-    private CommandLineRunner agent(String name) {
-        Path home = folder.resolve(name);
-        CommandLineRunner fileswarm = new CommandLineRunner(folder)
-                .with("FILESWARM_HOME", home.toString())
-                .with("FILESWARM_TRACKER", tracker.url());
-        succeed(fileswarm, "register", name);
-        agents.add(Thread.ofVirtual().start(() -> fileswarm.run("peer", name)));
-        Await.until(() -> Files.exists(home.resolve("agent.json")));
-        return fileswarm;
-    }
-
-    private static void succeed(CommandLineRunner fileswarm, String... arguments) {
-        var ran = fileswarm.run(arguments);
-        assertThat(ran.status()).as(ran.err()).isZero();
     }
 }

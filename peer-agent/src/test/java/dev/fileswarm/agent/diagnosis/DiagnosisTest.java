@@ -44,20 +44,21 @@ class DiagnosisTest {
     }
 
     private static Measurements fetching(SourceMeasurement... sources) {
-        return new Measurements(Stage.FETCHING, 2_000_000, List.of(sources), List.of(), 0, null, "", "", "", 0);
+        return new Measurements(Stage.FETCHING, 2_000_000, List.of(sources), List.of(), 0, null, "", "", "", 0, false);
     }
 
     private static Measurements nobody(String trackerTrouble, String reaching, String why) {
-        return new Measurements(Stage.FETCHING, 0, List.of(), List.of(), 0, null, trackerTrouble, reaching, why, 0);
+        return new Measurements(
+                Stage.FETCHING, 0, List.of(), List.of(), 0, null, trackerTrouble, reaching, why, 0, false);
     }
 
     private static Measurements at(Stage stage, SourceMeasurement... sources) {
-        return new Measurements(stage, 0, List.of(sources), List.of(), 0, null, "", "", "", 0);
+        return new Measurements(stage, 0, List.of(sources), List.of(), 0, null, "", "", "", 0, false);
     }
 
     private static Measurements lacking(SourceMeasurement... sources) {
         return new Measurements(
-                Stage.FETCHING, 2_000_000, List.of(sources), List.of(SEVENTEEN), 1, null, "", "", "", 0);
+                Stage.FETCHING, 2_000_000, List.of(sources), List.of(SEVENTEEN), 1, null, "", "", "", 0, false);
     }
 
     private static List<Finding> find(Measurements measured) {
@@ -128,6 +129,21 @@ class DiagnosisTest {
     }
 
     @Test
+    void the_limit_bounds_it_from_the_first_request_that_has_to_wait() {
+        Measurements heldBack =
+                new Measurements(Stage.FETCHING, 0, List.of(roomy("bob")), List.of(), 0, null, "", "", "", 0, true);
+
+        assertThat(Diagnosis.of(heldBack, new Line(16_384, 0, false)))
+                .containsExactly(new Finding.YourLimit(16_384, 0));
+    }
+
+    @Test
+    void the_limit_is_named_while_the_chunks_hashes_come_under_it() {
+        assertThat(Diagnosis.of(at(Stage.WITHOUT_MANIFEST, full("bob")), new Line(16_384, 16_000, false)))
+                .containsExactly(new Finding.YourLimit(16_384, 16_000), new Finding.NoManifest());
+    }
+
+    @Test
     void hashing_and_writing_that_often_pause_bound_nothing() {
         assertThat(find(fetching(waiting("bob", 0.6))))
                 .containsExactly(new Finding.OneLink(new PeerName("bob"), 1_000_000, 0.02));
@@ -142,7 +158,7 @@ class DiagnosisTest {
     @Test
     void the_disk_bounds_it_when_links_wait_and_writing_takes_the_time() {
         Measurements slowDisk = new Measurements(
-                Stage.FETCHING, 9, List.of(waiting("bob", 0.875)), List.of(), 0, null, "", "", "", 0.8);
+                Stage.FETCHING, 9, List.of(waiting("bob", 0.875)), List.of(), 0, null, "", "", "", 0.8, false);
 
         assertThat(find(slowDisk)).containsExactly(new Finding.Disk(0.875));
     }
@@ -215,7 +231,8 @@ class DiagnosisTest {
                 "",
                 "",
                 "",
-                0);
+                0,
+                false);
 
         assertThat(find(ending)).containsExactly(new Finding.OneLink(new PeerName("bob"), 1_000_000, 0.02));
     }
@@ -237,7 +254,8 @@ class DiagnosisTest {
                 "nothing listens there",
                 "",
                 "",
-                0);
+                0,
+                false);
 
         assertThat(find(away))
                 .containsExactly(

@@ -21,7 +21,7 @@ import java.util.Set;
 
 /** Runs the real download and selection in a {@link VirtualSwarm}, and checks after every event what must always hold. */
 final class SimulatedDownload {
-    private static final long TICK_NANOS = 250 * VirtualTime.MILLI;
+    private static final long TICK_NANOS = RunningDownload.TICK_MILLIS * VirtualTime.MILLI;
     /** With many chunks, what costs much to check is checked at every so many events only. */
     private static final int MANY_CHUNKS = 10_000;
 

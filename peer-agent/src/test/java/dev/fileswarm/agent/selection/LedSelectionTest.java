@@ -18,7 +18,7 @@ class LedSelectionTest {
     private static final PeerName BEN = new PeerName("ben");
 
     private final ChunkLayout layout = ChunkLayout.standard(8 << 20);
-    private final Selection selection = Selection.rarestFirst(layout, ChunkSet.all(CHUNKS), 1);
+    private final Selection selection = Selection.rarestFirst(layout, ChunkSet.all(CHUNKS), DownLimit.NONE, 1);
 
     private void join(PeerName peer) {
         selection.join(peer, 0);
@@ -100,7 +100,7 @@ class LedSelectionTest {
     @Test
     void what_somebody_owes_of_a_suggested_chunk_and_does_not_give_is_asked_of_the_one_who_leads() {
         ChunkLayout large = ChunkLayout.ofChunkSize(16 << 20, 4 << 20); // more than is asked of one peer at first
-        Selection selection = Selection.rarestFirst(large, ChunkSet.all(4), 1);
+        Selection selection = Selection.rarestFirst(large, ChunkSet.all(4), DownLimit.NONE, 1);
         for (PeerName peer : List.of(SEED, BEN)) {
             selection.join(peer, 0);
             selection.holds(peer, ChunkSet.all(4));

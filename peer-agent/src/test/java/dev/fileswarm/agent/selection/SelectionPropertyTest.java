@@ -78,8 +78,9 @@ class SelectionPropertyTest {
             this.layout = layout(random);
             this.missing = ChunkSet.all(layout.chunkCount());
             this.isInOrder = random.nextInt(3) == 0;
-            this.selection =
-                    isInOrder ? Selection.inOrder(layout, missing) : Selection.rarestFirst(layout, missing, seed);
+            this.selection = isInOrder
+                    ? Selection.inOrder(layout, missing, DownLimit.NONE)
+                    : Selection.rarestFirst(layout, missing, DownLimit.NONE, seed);
             this.horizon = isInOrder ? 2 : layout.chunkCount();
             selection.lookAheadTo(horizon);
         }

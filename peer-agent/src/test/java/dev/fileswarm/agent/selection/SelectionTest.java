@@ -118,7 +118,7 @@ class SelectionTest {
         ChunkSet missing = ChunkSet.none(32);
         missing.add(new ChunkIndex(3));
         missing.add(new ChunkIndex(17));
-        Selection selection = Selection.rarestFirst(small, missing, 1);
+        Selection selection = Selection.rarestFirst(small, missing, DownLimit.NONE, 1);
         join(selection, ANN, allBut(small));
 
         assertThat(chunksAskedFrom(ANN, selection.next(0))).containsExactlyInAnyOrder(3, 17);
@@ -409,7 +409,7 @@ class SelectionTest {
 
     @Test
     void in_order_the_front_is_asked_for_and_nothing_beyond_the_look_ahead() {
-        Selection selection = Selection.inOrder(small, allBut(small));
+        Selection selection = Selection.inOrder(small, allBut(small), DownLimit.NONE);
         selection.lookAheadTo(3);
         join(selection, ANN, allBut(small));
         assertThat(chunksAskedFrom(ANN, selection.next(0))).containsExactly(0, 1, 2);
@@ -435,7 +435,7 @@ class SelectionTest {
     }
 
     private static Selection rarestFirst(ChunkLayout layout, long seed) {
-        return Selection.rarestFirst(layout, ChunkSet.all(layout.chunkCount()), seed);
+        return Selection.rarestFirst(layout, ChunkSet.all(layout.chunkCount()), DownLimit.NONE, seed);
     }
 
     private static void join(Selection selection, PeerName peer, ChunkSet holds) {
