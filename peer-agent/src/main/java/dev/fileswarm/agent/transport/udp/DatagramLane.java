@@ -281,6 +281,7 @@ final class DatagramLane implements Lane {
             if (association.isOld(number)) return;
             int count = keys.open(datagram, length, scratch);
             if (count < 0) return;
+            traffic.down().count(length); // only now: a stranger's datagrams would use up the limit
             association.received(number, scratch, 0, count, length, source, sinceNanos, nowNanos);
             if (association.receiving().readable() >= wanted) hasData.signal();
             if (association.wantsRoom(nowNanos)) growReceiving();

@@ -58,6 +58,7 @@ public final class DatagramTransport implements Lanes, AutoCloseable {
     private final RandomGenerator random = new SecureRandom();
     private final Thread thread;
     private final AtomicBoolean isWakePending = new AtomicBoolean();
+    private volatile boolean hasHeardEarly;
     private volatile boolean isClosed;
 
     private volatile List<DatagramLane> lanes = List.of(); // replaced as a whole, under this
@@ -156,6 +157,11 @@ public final class DatagramTransport implements Lanes, AutoCloseable {
         return budget.used();
     }
 
+    /** Whether a datagram has come that was for no open lane. */
+    boolean hasHeardEarly() {
+        return hasHeardEarly;
+    }
+
     /** There may be something to send. */
     void wake() {
         if (Thread.currentThread() != thread && isWakePending.compareAndSet(false, true)) selector.wakeup();
@@ -238,13 +244,13 @@ public final class DatagramTransport implements Lanes, AutoCloseable {
             }
             cameNanos = nowNanos;
             int length = inbound.flip().remaining();
-            traffic.down().count(length);
             if (length <= Association.OVERHEAD_BYTES || length > MtuSearch.MAX_BYTES) continue;
             inbound.get(datagram, 0, length);
             long id = Sealing.idOf(datagram);
             if (last == null || !last.isMine(id)) last = find(id);
             if (last == null) {
                 early.keep(datagram, length, source, nowNanos);
+                hasHeardEarly = true;
                 continue;
             }
             long sinceNanos = nowNanos - onTimeNanos > 0 ? emptyNanos : nowNanos;

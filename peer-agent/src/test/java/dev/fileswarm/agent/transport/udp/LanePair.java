@@ -17,6 +17,8 @@ import java.util.concurrent.CountDownLatch;
 final class LanePair implements AutoCloseable {
     private final Random random = new Random(11);
     private final CountDownLatch opened = new CountDownLatch(2);
+    final Traffic giverTraffic = new Traffic(Clock.system());
+    final Traffic takerTraffic = new Traffic(Clock.system());
     final DatagramTransport giverTransport;
     final DatagramTransport takerTransport;
     final long giverId; // what the giver's datagrams begin with
@@ -30,13 +32,12 @@ final class LanePair implements AutoCloseable {
     /** @param isTakerLate whether the taker opens its lane when something came for it already */
     LanePair(DatagramSettings settings, boolean isTakerLate) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        giverTransport = DatagramTransport.open(loopback, 0, 0, settings, Clock.system(), new Traffic(Clock.system()));
-        Traffic takerTraffic = new Traffic(Clock.system());
+        giverTransport = DatagramTransport.open(loopback, 0, 0, settings, Clock.system(), giverTraffic);
         takerTransport = DatagramTransport.open(loopback, 0, 0, settings, Clock.system(), takerTraffic);
         byte[] material = material();
         giverId = ByteBuffer.wrap(material).getLong(Sealing.KEY_BYTES + Sealing.NONCE_BYTES);
         giver = giverTransport.open(material, true, addressOf(takerTransport), new Listener());
-        if (isTakerLate) Await.until(() -> takerTraffic.down().totalBytes() > 0);
+        if (isTakerLate) Await.until(takerTransport::hasHeardEarly);
         taker = takerTransport.open(material, false, addressOf(giverTransport), new Listener());
     }
 

@@ -54,6 +54,21 @@ class StrangersTest {
         }
     }
 
+    @Test
+    void what_a_stranger_sends_uses_up_no_limit() throws Exception {
+        try (LanePair pair = new LanePair(DatagramSettings.standard())) {
+            pair.awaitOpen();
+
+            flood(pair);
+            pair.giver.send(new Blocks(1, 0, ByteBuffer.allocate(1))); // comes after all of it
+            pair.taker.receive();
+
+            assertThat(pair.takerTraffic.down().totalBytes())
+                    .isPositive()
+                    .isLessThanOrEqualTo(pair.giverTraffic.up().totalBytes());
+        }
+    }
+
     private void give(LanePair pair) {
         byte[] data = new byte[FRAME_BYTES];
         try {
