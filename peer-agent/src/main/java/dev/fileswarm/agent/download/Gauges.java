@@ -34,7 +34,7 @@ final class Gauges {
 
     /** The disk's share of the work on what came. */
     double writingShare() {
-        double all = hashing.bytesPerSecond() + writing.bytesPerSecond();
-        return all == 0 ? 0 : writing.bytesPerSecond() / all;
+        double all = hashing.perSecond() + writing.perSecond();
+        return all == 0 ? 0 : writing.perSecond() / all;
     }
 }

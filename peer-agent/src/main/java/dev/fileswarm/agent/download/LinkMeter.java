@@ -5,8 +5,7 @@ import dev.fileswarm.agent.transfer.Datagrams;
 
 /** Makes shares of the last seconds out of one link's counters, which run for as long as the link does. Pure; not thread-safe. */
 final class LinkMeter {
-    /** Of fewer packets than this, one that got lost says nothing of the path. */
-    private static final double MIN_PACKETS_PER_SECOND = 100 / Gauges.MEMORY_SECONDS;
+    private static final double MIN_PACKETS_PER_SECOND = Datagrams.TELLING / Gauges.MEMORY_SECONDS;
 
     private final RateMeter working;
     private final RateMeter received;
@@ -35,9 +34,9 @@ final class LinkMeter {
     }
 
     LinkGauge gauge() {
-        double waitingShare = Math.min(1, working.bytesPerSecond() / 1e9);
-        double lostPackets = Math.max(0, missed.bytesPerSecond());
-        double packets = received.bytesPerSecond() + lostPackets;
+        double waitingShare = Math.min(1, working.perSecond() / 1e9);
+        double lostPackets = Math.max(0, missed.perSecond());
+        double packets = received.perSecond() + lostPackets;
         return packets < MIN_PACKETS_PER_SECOND
                 ? new LinkGauge(waitingShare, 0, 0)
                 : new LinkGauge(waitingShare, lostPackets / packets, lane.rttNanos() / 1e9);

@@ -78,14 +78,14 @@ final class Tally {
 
     long bytesPerSecond(long nowNanos) {
         rate.passTo(nowNanos);
-        return Math.round(rate.bytesPerSecond());
+        return Math.round(rate.perSecond());
     }
 
     List<PeerProgress> peers(long nowNanos) {
         List<PeerProgress> progress = new ArrayList<>();
         peers.forEach((name, entry) -> {
             entry.rate.passTo(nowNanos);
-            long peerRate = Math.round(entry.rate.bytesPerSecond());
+            long peerRate = Math.round(entry.rate.perSecond());
             progress.add(new PeerProgress(name, entry.bytes, peerRate, entry.isLinked));
         });
         return progress;

@@ -88,7 +88,7 @@ final class CopyTaker {
         long tookNanos = nowNanos - open.remove(chunk).sinceNanos;
         usualNanos = usualNanos == 0 ? tookNanos : (3 * usualNanos + tookNanos) / 4;
         chunkRate.add(1, nowNanos);
-        int wanted = FIRST_WINDOW + (int) (chunkRate.bytesPerSecond() * AHEAD_SECONDS);
+        int wanted = FIRST_WINDOW + (int) (chunkRate.perSecond() * AHEAD_SECONDS);
         window = Math.min(MAX_WINDOW, Math.min(window + 1, wanted));
         return tookNanos;
     }

@@ -41,6 +41,6 @@ final class CopyWindow {
     int size(long nowNanos) {
         if (rate == null) return FIRST;
         rate.passTo(nowNanos);
-        return FIRST + (int) (rate.bytesPerSecond() * (leastNanos / 1e9 + QUEUE_SECONDS));
+        return FIRST + (int) (rate.perSecond() * (leastNanos / 1e9 + QUEUE_SECONDS));
     }
 }

@@ -143,7 +143,7 @@ final class PeerQueue {
             rate.passTo(nowNanos);
             recentRate.passTo(nowNanos);
         }
-        return depth.bytes(rate.bytesPerSecond(), recentRate.bytesPerSecond(), latencyOr(0));
+        return depth.bytes(rate.perSecond(), recentRate.perSecond(), latencyOr(0));
     }
 
     void asked(OpenAsk ask, long nowNanos) {
@@ -168,7 +168,7 @@ final class PeerQueue {
         owedBytes -= bytes;
         rate.add(bytes, nowNanos);
         recentRate.add(bytes, nowNanos);
-        lastBytesPerSecond = rate.bytesPerSecond();
+        lastBytesPerSecond = rate.perSecond();
         depth.arrived(bytes);
         measured = true;
         refusals = 0;
@@ -257,7 +257,7 @@ final class PeerQueue {
         double quietSeconds = asks.isEmpty() ? 0 : (nowNanos - quietSinceNanos) / 1e9;
         if (!measured) return DEFAULT_BYTES_PER_SECOND / (1 + SILENCE_WEIGHT * Math.max(0, quietSeconds - 0.1));
         if (!asks.isEmpty()) rate.passTo(nowNanos);
-        return Math.max(MIN_BYTES_PER_SECOND, rate.bytesPerSecond());
+        return Math.max(MIN_BYTES_PER_SECOND, rate.perSecond());
     }
 
     double expectedLatencySeconds() {

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.selection;
 
-/** Bytes a second, where what lies {@code memory} back counts for a third (1/e) of what comes now. */
+/** How much of something comes in a second (bytes, packets, nanoseconds of work), where what lies {@code memory} back counts for a third (1/e) of what comes now. */
 public final class RateMeter {
     private final double memorySeconds;
-    private double weightedBytes;
+    private double weightedCount;
     private double weightedSeconds;
     private long lastNanos;
 
@@ -17,22 +17,22 @@ public final class RateMeter {
         lastNanos = Math.max(lastNanos, nowNanos);
     }
 
-    public void add(long bytes, long nowNanos) {
+    public void add(long count, long nowNanos) {
         passTo(nowNanos);
-        weightedBytes += bytes;
+        weightedCount += count;
     }
 
     /** Counts the time since the last call, in which nothing came. */
     public void passTo(long nowNanos) {
         if (nowNanos <= lastNanos) return;
         double fade = Math.exp(-(nowNanos - lastNanos) / 1e9 / memorySeconds);
-        weightedBytes *= fade;
+        weightedCount *= fade;
         weightedSeconds = weightedSeconds * fade + memorySeconds * (1 - fade);
         lastNanos = nowNanos;
     }
 
-    /** Bytes a second; 0 before any time has passed. */
-    public double bytesPerSecond() {
-        return weightedSeconds <= 0 ? 0 : weightedBytes / weightedSeconds;
+    /** 0 before any time has passed. */
+    public double perSecond() {
+        return weightedSeconds <= 0 ? 0 : weightedCount / weightedSeconds;
     }
 }

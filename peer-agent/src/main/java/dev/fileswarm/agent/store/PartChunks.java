@@ -17,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.LongAdder;
 
 /** The chunks of an unfinished file: what came, what of it is verified. Thread-safe. */
 final class PartChunks {
@@ -31,7 +30,7 @@ final class PartChunks {
     /** Guarded by itself. A chunk is added before it leaves {@code coming}. */
     private final ChunkSet held;
 
-    private final LongAdder hashingNanos = new LongAdder();
+    private final TimeSpent hashing = new TimeSpent(Clock.system());
     private final TimeSpent writing = new TimeSpent(Clock.system());
 
     PartChunks(ChunkLayout layout, SteadyFile file, PartMap map) {
@@ -63,7 +62,7 @@ final class PartChunks {
     }
 
     WorkTimes workTimes() {
-        return new WorkTimes(hashingNanos.sum(), writing.nanos());
+        return new WorkTimes(hashing.nanos(), writing.nanos());
     }
 
     /** Takes over chunks that an earlier run verified and that were on the disk since. */
@@ -128,15 +127,18 @@ final class PartChunks {
             BlockRun part = new BlockRun(run.chunk(), first, end - first);
             int skippedBytes = (first - run.firstBlock()) * ChunkLayout.BLOCK_BYTES;
             ByteBuffer bytes = data.slice(data.position() + skippedBytes, Math.toIntExact(layout.lengthOf(part)));
-            long startNanos = System.nanoTime();
-            if (leaves != null) {
-                try (BlockHasher hasher = BlockHasher.borrow()) {
-                    hasher.hash(bytes.duplicate(), leaves, first * Digest.BYTES);
-                }
-            }
-            hashingNanos.add(System.nanoTime() - startNanos);
+            if (leaves != null) hash(bytes.duplicate(), leaves, first * Digest.BYTES);
             onDisk(() -> file.write(bytes, layout.offsetOf(part)));
             first = claimed.nextSetBit(end);
+        }
+    }
+
+    private void hash(ByteBuffer blocks, byte[] leaves, int offset) {
+        hashing.begin();
+        try (BlockHasher hasher = BlockHasher.borrow()) {
+            hasher.hash(blocks, leaves, offset);
+        } finally {
+            hashing.end();
         }
     }
 

@@ -9,6 +9,9 @@ import dev.fileswarm.agent.transport.LaneFigures;
  * @param rttNanos the round trip, smoothed; 0 while unknown
  */
 public record Datagrams(long received, long missed, long rttNanos) {
+    /** Of fewer than these, one that got lost says nothing of the path. */
+    public static final int TELLING = LaneFigures.MIN_PACKETS;
+
     public static final Datagrams NONE = new Datagrams(0, 0, 0);
 
     /** @param lane null if there was none that worked */

@@ -20,7 +20,7 @@ public record LaneFigures(
         long missedPackets,
         long renewals) {
     /** Of fewer packets than this, one that got lost says nothing of the path. */
-    private static final int MIN_PACKETS = 100;
+    public static final int MIN_PACKETS = 100;
 
     /** The share of packets that did not arrive, in the direction that had more of them; NaN where those were too few to tell. */
     public double lossShare() {

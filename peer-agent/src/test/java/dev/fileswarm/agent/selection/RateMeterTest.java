@@ -10,7 +10,7 @@ class RateMeterTest {
 
     @Test
     void knows_no_rate_before_any_time_has_passed() {
-        assertThat(new RateMeter(2, 0).bytesPerSecond()).isZero();
+        assertThat(new RateMeter(2, 0).perSecond()).isZero();
     }
 
     @Test
@@ -18,17 +18,17 @@ class RateMeterTest {
         RateMeter meter = new RateMeter(2, 0);
         meter.add(1_000, SECOND / 10);
 
-        assertThat(meter.bytesPerSecond()).isCloseTo(10_000, within(300.0));
+        assertThat(meter.perSecond()).isCloseTo(10_000, within(300.0));
     }
 
     @Test
     void follows_a_change_within_a_few_memories() {
         RateMeter meter = new RateMeter(1, 0);
         for (int i = 1; i <= 50; i++) meter.add(100, i * SECOND / 10);
-        assertThat(meter.bytesPerSecond()).isCloseTo(1_000, within(60.0));
+        assertThat(meter.perSecond()).isCloseTo(1_000, within(60.0));
 
         for (int i = 51; i <= 100; i++) meter.add(500, i * SECOND / 10);
-        assertThat(meter.bytesPerSecond()).isCloseTo(5_000, within(300.0));
+        assertThat(meter.perSecond()).isCloseTo(5_000, within(300.0));
     }
 
     @Test
@@ -39,7 +39,7 @@ class RateMeterTest {
         silent.passTo(10 * SECOND);
         idle.skipTo(10 * SECOND);
 
-        assertThat(silent.bytesPerSecond()).isLessThan(1);
-        assertThat(idle.bytesPerSecond()).isGreaterThan(900);
+        assertThat(silent.perSecond()).isLessThan(1);
+        assertThat(idle.perSecond()).isGreaterThan(900);
     }
 }
