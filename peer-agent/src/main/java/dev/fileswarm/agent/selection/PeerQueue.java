@@ -242,13 +242,17 @@ final class PeerQueue {
     QueueState state(boolean isUseful, long nowNanos) {
         boolean isBusy = hasSaidBusy && nowNanos - busyUntilNanos < 0 || isLed() && asks.isEmpty();
         long silentSinceNanos = stalledSinceNanos.orElse(asks.isEmpty() ? nowNanos : quietSinceNanos);
+        double silentSeconds = (nowNanos - silentSinceNanos) / 1e9;
+        // over a very slow line seconds pass between two blocks
+        boolean isBetweenBlocks =
+                measured && !probing && silentSeconds * lastBytesPerSecond < 2 * ChunkLayout.BLOCK_BYTES;
         return new QueueState(
                 name,
                 owedBytes,
                 isUseful,
                 roomBlocks(nowNanos) > 0,
                 isBusy,
-                (nowNanos - silentSinceNanos) / 1e9,
+                isBetweenBlocks ? 0 : silentSeconds,
                 latencyOr(0));
     }
 

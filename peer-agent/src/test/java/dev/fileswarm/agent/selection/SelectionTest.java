@@ -208,6 +208,17 @@ class SelectionTest {
     }
 
     @Test
+    void a_very_slow_peer_is_not_silent_between_two_blocks() {
+        Selection selection = rarestFirst(small, 1);
+        join(selection, ANN, allBut(small));
+        Step.Ask ask = asks(selection.next(0)).getFirst();
+        selection.received(ANN, ask.ask(), new BlockRun(ask.run().chunk(), 0, 1), blocks(0, 1), 3 * SECOND);
+
+        assertThat(selection.queues(6 * SECOND).getFirst().silentSeconds()).isZero();
+        assertThat(selection.queues(9 * SECOND).getFirst().silentSeconds()).isEqualTo(6);
+    }
+
+    @Test
     void a_stalled_peer_that_says_it_is_busy_is_silent_no_more() {
         Selection selection = rarestFirst(small, 1);
         join(selection, ANN, allBut(small));
