@@ -4,7 +4,6 @@ import dev.fileswarm.agent.fetch.StoredDownloads;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.BoundLines;
 import dev.fileswarm.agent.service.WhyReport;
 import java.io.IOException;
@@ -53,8 +52,8 @@ final class WhyCommand extends Command {
         String rate = report.bytesPerSecond() == 0 ? "" : ", " + Count.rate(report.bytesPerSecond());
         output().line(report.name() + ": " + percent + " % of " + Sizes.of(report.totalBytes()) + rate);
         String lead = "  ";
-        for (Bound bound : report.bounds()) {
-            output().line(lead + invocation().advice().complete(BoundLines.of(bound)));
+        for (String bound : BoundLines.of(report)) {
+            output().line(lead + invocation().advice().complete(bound));
             lead = "  also: ";
         }
     }

@@ -84,8 +84,7 @@ final class PageRoutes {
             throws AgentException, IOException, InterruptedException {
         if (file == null) throw new BadRequestResponse("which file?");
         return service.downloads().why(List.of(file)).stream()
-                .flatMap(report -> report.bounds().stream())
-                .map(BoundLines::of)
+                .flatMap(report -> BoundLines.of(report).stream())
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Count;
 import java.util.List;
 import java.util.Locale;
@@ -11,14 +12,21 @@ public final class BoundLines {
 
     private BoundLines() {}
 
-    public static String of(Bound bound) {
+    /** A sentence for each bound, in their order. */
+    public static List<String> of(WhyReport report) {
+        // the id, where a name would need quotes that differ between shells
+        String resume =
+                "\"fileswarm resume " + ContentId.parse(report.content()).shortForm() + "\"";
+        return report.bounds().stream().map(bound -> of(bound, resume)).toList();
+    }
+
+    private static String of(Bound bound, String resume) {
         return switch (bound.bound()) {
             case Bound.FINISHED -> "nothing: it is finished";
-            case Bound.PARTIAL ->
-                "nothing: the chunks that were asked for are here; \"fileswarm resume FILE\" fetches the others";
-            case Bound.PAUSED -> "paused; \"fileswarm resume FILE\" goes on with it";
-            case Bound.FAILED -> "it failed: " + bound.why() + "; \"fileswarm resume FILE\" tries again";
-            case Bound.NO_AGENT -> "no agent runs; \"fileswarm resume FILE\" or \"fileswarm peer\" goes on with it";
+            case Bound.PARTIAL -> "nothing: the chunks that were asked for are here; " + resume + " fetches the others";
+            case Bound.PAUSED -> "paused; " + resume + " goes on with it";
+            case Bound.FAILED -> "it failed: " + bound.why() + "; " + resume + " tries again";
+            case Bound.NO_AGENT -> "no agent runs; " + resume + " or \"fileswarm peer\" goes on with it";
             case Bound.NAMING -> "this disk: everything is here, and is being written out and named";
             case Bound.TRACKER_AWAY -> "the tracker is away: " + bound.why();
             case Bound.NO_SOURCE -> "no holder can be reached" + because(bound.why());
