@@ -29,16 +29,27 @@ public final class Traffic {
         return down;
     }
 
-    /** What is received: bounded where it is read, and before that where it is asked for. */
+    /**
+     * What is received: bounded where it is read, and before that where it is asked for. What is under way when the limit changes is
+     * let in freely: it takes the line anyway, and megabytes read at a low limit would hold up all else on their links for minutes.
+     */
     public static final class Inflow extends Flow {
+        /** Downloads ask for about half a second ahead, and for more at their start. */
+        private static final long UNDER_WAY_NANOS = 3_000_000_000L;
+
         private final AskLimit asks = new AskLimit(); // guarded by this
+        private long busyUntilNanos; // guarded by this; more may be under way until then
+        private long freeUntilNanos; // guarded by this
 
         private Inflow(Clock clock) {
             super(clock);
+            this.busyUntilNanos = clock.nanos();
+            this.freeUntilNanos = busyUntilNanos;
         }
 
         @Override
         public synchronized void limitBytesPerSecond(long rate) {
+            if (rate != limitBytesPerSecond()) freeUntilNanos = busyUntilNanos;
             super.limitBytesPerSecond(rate);
             asks.bytesPerSecond(rate);
         }
@@ -54,9 +65,11 @@ public final class Traffic {
         }
 
         @Override
-        void moved(long bytes, long nowNanos) {
-            super.moved(bytes, nowNanos);
+        long charge(long bytes, long nowNanos) {
+            if (bytes > 0) busyUntilNanos = nowNanos + UNDER_WAY_NANOS;
+            if (nowNanos - freeUntilNanos < 0) return 0;
             asks.came(bytes, nowNanos);
+            return bytes;
         }
     }
 
@@ -138,14 +151,14 @@ public final class Traffic {
         /** Counts bytes, and reserves their time. */
         private synchronized Turn move(long bytes) {
             long nowNanos = clock.nanos();
-            moved(bytes, nowNanos);
-            return new Turn(limit.reserve(bytes, nowNanos), limit.bytesPerSecond());
-        }
-
-        /** Called with the monitor held. */
-        void moved(long bytes, long nowNanos) {
             measure(nowNanos);
             totalBytes += bytes;
+            return new Turn(limit.reserve(charge(bytes, nowNanos), nowNanos), limit.bytesPerSecond());
+        }
+
+        /** How many of the bytes that are moved now count against the limit. Called with the monitor held. */
+        long charge(long bytes, long nowNanos) {
+            return bytes;
         }
 
         private void waitFor(Turn turn) throws IOException {

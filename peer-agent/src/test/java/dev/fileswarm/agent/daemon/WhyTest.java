@@ -90,19 +90,19 @@ class WhyTest {
     }
 
     @Test
-    void a_slow_link_a_limit_a_pause_and_the_end_are_told_apart() throws Exception {
-        provider.agent.limit(new Limits(SLOW, null));
-        agent.agent.downloads().begin(wanted);
-        assertThat(await(Bound.LINK).peers()).containsExactly("provider");
-
-        provider.agent.limit(new Limits(0L, null));
+    void a_limit_a_slow_link_a_pause_and_the_end_are_told_apart() throws Exception {
         agent.agent.limit(new Limits(null, SLOW));
+        agent.agent.downloads().begin(wanted);
         assertThat(await(Bound.YOUR_LIMIT).limitBytesPerSecond()).isEqualTo(SLOW);
+
+        provider.agent.limit(new Limits(SLOW, null));
+        agent.agent.limit(Limits.NONE);
+        assertThat(await(Bound.LINK).peers()).containsExactly("provider");
 
         agent.agent.downloads().pause(List.of("film.mkv"));
         assertThat(why().bounds()).extracting(Bound::bound).containsExactly(Bound.PAUSED);
 
-        agent.agent.limit(Limits.NONE);
+        provider.agent.limit(Limits.NONE);
         agent.agent.downloads().resume(List.of("film.mkv"));
         assertThat(await(Bound.FINISHED).why()).isNull();
         String digits = wanted.content().substring(0, 8);

@@ -40,11 +40,9 @@ class AskLimitTest {
     }
 
     @Test
-    void what_was_asked_for_under_another_limit_counts_against_this_one() {
+    void another_limit_voids_what_was_booked() {
         limit.bytesPerSecond(500);
 
-        limit.came(1_000, 0);
-
-        assertThat(limit.book(0, 0)).isEqualTo(2 * SECOND);
+        assertThat(limit.book(500, 0)).isEqualTo(SECOND);
     }
 }

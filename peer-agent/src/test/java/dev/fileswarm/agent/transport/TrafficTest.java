@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TrafficTest {
     private final HandSetClock clock = new HandSetClock();
-    private final Traffic.Flow down = new Traffic(clock).down();
+    private final Traffic.Inflow down = new Traffic(clock).down();
 
     @ParameterizedTest
     @ValueSource(longs = {RateLimit.OFF, 10_000_000})
@@ -33,10 +33,25 @@ class TrafficTest {
     }
 
     @Test
+    void what_was_under_way_when_a_limit_came_holds_nothing_up() {
+        down.count(1_000_000);
+
+        down.limitBytesPerSecond(20_000);
+        down.count(10_000_000);
+
+        assertThat(down.isOverdrawn()).isFalse();
+        assertThat(down.book(20_000, clock.nanos()) - clock.nanos()).isEqualTo(1_000_000_000L);
+        clock.advance(Duration.ofSeconds(3));
+        down.count(200_000);
+        assertThat(down.isOverdrawn()).isTrue();
+    }
+
+    @Test
     void a_limit_is_overdrawn_until_what_came_beyond_it_has_had_its_time() {
         down.count(1_000_000);
         assertThat(down.isOverdrawn()).isFalse();
 
+        clock.advance(Duration.ofMinutes(1));
         down.limitBytesPerSecond(20_000);
         down.count(200_000);
         clock.advance(Duration.ofSeconds(9));
