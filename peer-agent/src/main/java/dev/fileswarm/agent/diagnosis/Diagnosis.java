@@ -60,13 +60,13 @@ public final class Diagnosis {
     }
 
     private void findWithoutManifest() {
-        findLimit();
+        findLimit(line.bytesPerSecond()); // hashes have no rate of their own
         findings.add(new Finding.NoManifest());
     }
 
     private void findAmongSources() {
         if (!useful.isEmpty()) {
-            findLimit();
+            findLimit(measured.bytesPerSecond());
             findMachine();
             loss().ifPresent(findings::add);
             if (findings.isEmpty()) findings.add(atThem());
@@ -77,9 +77,10 @@ public final class Diagnosis {
         if (!measured.trackerTrouble().isEmpty()) findings.add(new Finding.TrackerAway(measured.trackerTrouble()));
     }
 
-    private void findLimit() {
+    /** @param ownBytesPerSecond of this download: that others use the limit up does not say that this one wants more */
+    private void findLimit(long ownBytesPerSecond) {
         long limit = line.limitBytesPerSecond();
-        boolean isReached = measured.isHeldBack() || line.isOverdrawn() || line.bytesPerSecond() >= AT_LIMIT * limit;
+        boolean isReached = measured.isHeldBack() || line.isOverdrawn() || ownBytesPerSecond >= AT_LIMIT * limit;
         if (limit > 0 && isReached) findings.add(new Finding.YourLimit(limit, line.bytesPerSecond()));
     }
 

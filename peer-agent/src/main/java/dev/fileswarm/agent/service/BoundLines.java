@@ -66,7 +66,7 @@ public final class BoundLines {
         if (bound.percent() == 100)
             return "everybody is busy: " + all(bound.count()) + " said so; asked again in a moment";
         return "everybody is busy: " + all(bound.count()) + " asked for as much as they can send, together "
-                + Count.rate(bound.bytesPerSecond());
+                + Count.rate(bound.bytesPerSecond()) + "; their lines are full, or this machine's is";
     }
 
     private static String all(int holders) {

@@ -138,6 +138,12 @@ class DiagnosisTest {
     }
 
     @Test
+    void a_limit_that_other_downloads_use_up_does_not_bound_one_that_has_asked_for_all_it_can() {
+        assertThat(Diagnosis.of(at(Stage.FETCHING, silent("bob", 6)), new Line(2_000_000, 2_000_000, false)))
+                .containsExactly(new Finding.Silent(List.of(new PeerName("bob")), 6));
+    }
+
+    @Test
     void the_limit_is_named_while_the_chunks_hashes_come_under_it() {
         assertThat(Diagnosis.of(at(Stage.WITHOUT_MANIFEST, full("bob")), new Line(16_384, 16_000, false)))
                 .containsExactly(new Finding.YourLimit(16_384, 16_000), new Finding.NoManifest());
