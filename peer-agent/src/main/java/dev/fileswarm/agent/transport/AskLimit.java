@@ -33,6 +33,11 @@ final class AskLimit {
         if (unbookedBytes > 0) limit.reserve(unbookedBytes, nowNanos);
     }
 
+    /** As {@link #came}, but what was not booked of them delays nothing. */
+    void cameFreely(long bytes) {
+        takeExpected(bytes);
+    }
+
     private long takeExpected(long bytes) {
         long taken = Math.min(bytes, expectedBytes);
         expectedBytes -= taken;

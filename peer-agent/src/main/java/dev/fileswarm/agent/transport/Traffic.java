@@ -67,7 +67,10 @@ public final class Traffic {
         @Override
         long charge(long bytes, long nowNanos) {
             if (bytes > 0) busyUntilNanos = nowNanos + UNDER_WAY_NANOS;
-            if (nowNanos - freeUntilNanos < 0) return 0;
+            if (nowNanos - freeUntilNanos < 0) {
+                asks.cameFreely(bytes);
+                return 0;
+            }
             asks.came(bytes, nowNanos);
             return bytes;
         }

@@ -40,6 +40,14 @@ class AskLimitTest {
     }
 
     @Test
+    void what_comes_freely_delays_nothing_and_is_expected_no_more() {
+        limit.cameFreely(5_000);
+        limit.came(1_000, 0);
+
+        assertThat(limit.book(0, 0)).isEqualTo(2 * SECOND);
+    }
+
+    @Test
     void another_limit_voids_what_was_booked() {
         limit.bytesPerSecond(500);
 
