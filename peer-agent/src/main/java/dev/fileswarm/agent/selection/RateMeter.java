@@ -1,6 +1,9 @@
 package dev.fileswarm.agent.selection;
 
-/** How much of something comes in a second (bytes, packets, nanoseconds of work), where what lies {@code memory} back counts for a third (1/e) of what comes now. */
+/**
+ * How much of something comes in a second (bytes, packets, nanoseconds of work), where what lies {@code memory} back counts for a
+ * third (1/e) of what comes now.
+ */
 public final class RateMeter {
     private final double memorySeconds;
     private double weightedCount;
