@@ -6814,6 +6814,13 @@ components:
       type: object
       additionalProperties: false
       properties:
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: "Optional signed fields: at most 8 entries, each with a key\
+            \ of 1 to 32 characters from a-z, 0-9 and '-' that starts with a letter,\
+            \ and a value of at most 256 characters without control characters."
         body:
           type: string
           description: The content id of the tree's body.
@@ -7064,6 +7071,11 @@ components:
       type: object
       description: The signature covers every field except ownerKey and completeCopies.
       properties:
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: Optional signed fields.
         body:
           type: string
           description: The content id of the tree's body.
@@ -7103,6 +7115,7 @@ components:
           type: string
           description: The tree id.
       required:
+      - attributes
       - body
       - completeCopies
       - files

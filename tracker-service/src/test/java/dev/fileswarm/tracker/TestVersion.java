@@ -5,16 +5,25 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A version as a client publishes it. Written from docs/artifacts.md alone. */
 public record TestVersion(
-        TestPeer owner, String name, long number, long counter, String index, String body, String message) {
+        TestPeer owner,
+        String name,
+        long number,
+        long counter,
+        String index,
+        String body,
+        String message,
+        Map<String, String> attributes) {
     private static final Instant TIME = Instant.parse("2026-09-21T14:13:20.123Z");
 
     /** A version with a fresh tree, whose counter equals its number. */
     public static TestVersion of(TestPeer owner, String name, long number) {
-        return new TestVersion(owner, name, number, number, TestContents.fresh(300), TestContents.fresh(1_000_000), "");
+        return new TestVersion(
+                owner, name, number, number, TestContents.fresh(300), TestContents.fresh(1_000_000), "", Map.of());
     }
 
     public static String path(String owner, String name) {
@@ -23,15 +32,19 @@ public record TestVersion(
     }
 
     public TestVersion withCounter(long other) {
-        return new TestVersion(owner, name, number, other, index, body, message);
+        return new TestVersion(owner, name, number, other, index, body, message, attributes);
     }
 
     public TestVersion withBody(String other) {
-        return new TestVersion(owner, name, number, counter, index, other, message);
+        return new TestVersion(owner, name, number, counter, index, other, message, attributes);
     }
 
     public TestVersion withMessage(String other) {
-        return new TestVersion(owner, name, number, counter, index, body, other);
+        return new TestVersion(owner, name, number, counter, index, body, other, attributes);
+    }
+
+    public TestVersion withAttributes(Map<String, String> other) {
+        return new TestVersion(owner, name, number, counter, index, body, message, other);
     }
 
     public String tree() {
@@ -86,8 +99,10 @@ public record TestVersion(
                 TIME.toString(),
                 "message",
                 message,
+                "attributes",
+                attributes,
                 "signature",
-                owner.sign("fileswarm-version/1\n" + header + version),
+                owner.sign("fileswarm-version/1\n" + header + version + signed(attributes)),
                 "tag",
                 Api.body(
                         "name",
@@ -96,6 +111,13 @@ public record TestVersion(
                         counter,
                         "signature",
                         owner.sign("fileswarm-tag/1\n" + header + tag)));
+    }
+
+    private static String signed(Map<String, String> attributes) {
+        return new TreeMap<>(attributes)
+                .entrySet().stream()
+                        .map(entry -> fields("attribute", entry.getKey(), "value", entry.getValue()))
+                        .collect(Collectors.joining());
     }
 
     private static String fields(Object... namesAndValues) {

@@ -20,6 +20,7 @@ import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.agent.transfer.KnownPeers;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Publishes this peer's artifacts and finds those of others. Thread-safe. Calls block on the tracker.
@@ -54,12 +55,19 @@ public final class Artifacts {
      *
      * @param size the sum of the file sizes in bytes
      * @param message empty for none
+     * @param attributes optional signed fields; a version that already exists keeps its own
      */
     public PublishedVersion publish(
-            ArtifactName name, String tree, ContentId body, long size, long files, String message)
+            ArtifactName name,
+            String tree,
+            ContentId body,
+            long size,
+            long files,
+            String message,
+            Map<String, String> attributes)
             throws AgentException {
         try {
-            return publisher.publish(new Publisher.Draft(name, tree, body, size, files, message));
+            return publisher.publish(new Publisher.Draft(name, tree, body, size, files, message, attributes));
         } catch (TrackerException e) {
             throw explain(e);
         }

@@ -16,6 +16,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 
 /** Numbers, signs and publishes this peer's versions. Thread-safe. */
@@ -31,7 +32,14 @@ final class Publisher {
     private final Clock clock;
 
     /** The fields of a version that the caller chooses. */
-    record Draft(ArtifactName name, String tree, ContentId body, long size, long files, String message) {}
+    record Draft(
+            ArtifactName name,
+            String tree,
+            ContentId body,
+            long size,
+            long files,
+            String message,
+            Map<String, String> attributes) {}
 
     Publisher(
             ArtifactClient tracker,
@@ -115,12 +123,12 @@ final class Publisher {
                 draft.files(),
                 now,
                 draft.message(),
-                null,
+                draft.attributes(),
                 "",
                 0);
         long counter = history.reserveCounter(draft.name(), Math.max(minimumCounter, now.toEpochMilli()));
         return signatures.sign(
-                new SignedTag(Reference.Tag.LATEST.name(), counter, null, "", signatures.sign(version, signer)),
+                new SignedTag(Reference.Tag.LATEST.name(), counter, Map.of(), "", signatures.sign(version, signer)),
                 signer);
     }
 }

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Creates and checks the signatures of versions and tag moves in one cluster. docs/artifacts.md specifies the payloads. */
 final class Signatures {
@@ -95,11 +94,9 @@ final class Signatures {
             return this;
         }
 
-        byte[] finish(@Nullable Map<String, String> attributes) {
-            if (attributes != null) {
-                new TreeMap<>(attributes)
-                        .forEach((key, value) -> field("attribute", key).field("value", value));
-            }
+        byte[] finish(Map<String, String> attributes) {
+            new TreeMap<>(attributes)
+                    .forEach((key, value) -> field("attribute", key).field("value", value));
             return text.toString().getBytes(StandardCharsets.UTF_8);
         }
     }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.tracker.SignedVersion;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param body the content id of the tree's body
  * @param size the sum of the file sizes in bytes
  * @param message the publisher's text, which may have several lines; empty for none
+ * @param attributes optional signed fields; empty for none
  * @param completeCopies online peers that hold the whole tree; null if the tracker was not asked
  */
 @NullMarked
@@ -25,7 +27,11 @@ public record ArtifactVersion(
         long files,
         Instant time,
         String message,
+        Map<String, String> attributes,
         @Nullable Integer completeCopies) {
+    public ArtifactVersion {
+        attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
+    }
 
     public static ArtifactVersion of(SignedVersion version) {
         return new ArtifactVersion(
@@ -38,11 +44,12 @@ public record ArtifactVersion(
                 version.files(),
                 version.time(),
                 version.message(),
+                version.attributes(),
                 version.completeCopies());
     }
 
     public ArtifactVersion withoutCopyCount() {
-        return new ArtifactVersion(owner, name, number, tree, body, size, files, time, message, null);
+        return new ArtifactVersion(owner, name, number, tree, body, size, files, time, message, attributes, null);
     }
 
     /** The reference to exactly this version, such as {@code anna/model:v7}. */

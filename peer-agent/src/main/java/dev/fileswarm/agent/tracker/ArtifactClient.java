@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class ArtifactClient {
             long files,
             String time,
             String message,
+            Map<String, String> attributes,
             String signature,
             TagBody tag) {}
 
@@ -122,6 +124,7 @@ public final class ArtifactClient {
                 version.files(),
                 version.time().toString(),
                 version.message(),
+                version.attributes(),
                 version.signature(),
                 new TagBody(tag.name(), tag.counter(), tag.signature()));
         tracker.post(path(version.owner(), version.name()) + "/versions", body, VERSION);

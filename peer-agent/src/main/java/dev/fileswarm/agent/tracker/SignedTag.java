@@ -2,22 +2,21 @@ package dev.fileswarm.agent.tracker;
 
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The last move of a tag as the tracker reports it. The signatures have not been checked.
  *
  * @param counter increases with every move
- * @param attributes optional signed fields, which later releases may define
+ * @param attributes optional signed fields; empty for none
  */
 @NullMarked
 public record SignedTag(
-        String name, long counter, @Nullable Map<String, String> attributes, String signature, SignedVersion version) {
+        String name, long counter, Map<String, String> attributes, String signature, SignedVersion version) {
     public SignedTag {
         Required.field("name", name);
         Required.field("signature", signature);
         Required.field("version", version);
-        attributes = attributes == null ? null : Map.copyOf(attributes);
+        attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
     }
 
     public SignedTag withSignature(String newSignature) {

@@ -8,7 +8,6 @@ import dev.fileswarm.agent.model.PeerName;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A version of an artifact as the tracker reports it. The signature has not been checked.
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param ownerKey the key that the tracker has on record for the owner; not signed
  * @param tree the tree id: {@code tree-} and the content id of the index
  * @param size the sum of the file sizes in bytes
- * @param attributes optional signed fields, which later releases may define
+ * @param attributes optional signed fields; empty for none
  * @param completeCopies online peers that hold the whole tree; not signed
  */
 @NullMarked
@@ -31,7 +30,7 @@ public record SignedVersion(
         long files,
         Instant time,
         String message,
-        @Nullable Map<String, String> attributes,
+        Map<String, String> attributes,
         String signature,
         int completeCopies) {
     private static final String TREE_PREFIX = "tree-";
@@ -50,7 +49,7 @@ public record SignedVersion(
             throw new IllegalArgumentException("number, size, file count or time of a version is out of range");
         }
         if (!isTreeId(tree)) throw new IllegalArgumentException("\"tree\" is not a tree id");
-        attributes = attributes == null ? null : Map.copyOf(attributes);
+        attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
     }
 
     public SignedVersion withSignature(String newSignature) {

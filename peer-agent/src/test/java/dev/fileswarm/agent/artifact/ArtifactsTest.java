@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class ArtifactsTest {
     private static final CallPolicy ONE_TRY =
@@ -79,7 +80,7 @@ class ArtifactsTest {
 
     @Test
     void aReceiverResolvesWhatTheOwnerPublished() throws Exception {
-        PublishedVersion first = anna.publish(MODEL, tree(1), BODY, 9, 2, "first\ntry");
+        PublishedVersion first = anna.publish(MODEL, tree(1), BODY, 9, 2, "first\ntry", Map.of("cuts", "c"));
         PublishedVersion second = publish(anna, 2);
 
         assertThat(first.created()).isTrue();
@@ -97,6 +98,7 @@ class ArtifactsTest {
                                 2,
                                 first.version().time(),
                                 "first\ntry",
+                                Map.of("cuts", "c"),
                                 0),
                         false));
         assertThat(pinnedByBen()).contains(annasKey.key());
@@ -260,7 +262,7 @@ class ArtifactsTest {
 
     @Test
     void theLastVerifiedAnswerIsUsedWhileTheTrackerIsUnreachable() throws Exception {
-        publish(anna, 1);
+        anna.publish(MODEL, tree(1), BODY, 9, 1, "", Map.of("cuts", "c"));
         ResolvedVersion cached =
                 new ResolvedVersion(resolve("anna/model").version().withoutCopyCount(), true);
         publish(anna, 2);
@@ -270,6 +272,15 @@ class ArtifactsTest {
                 .containsOnly(cached);
         assertFails(Kind.FAILED, "store-unavailable", () -> resolve("anna/model:v2"));
         assertFails(Kind.FAILED, "store-unavailable", () -> resolve("other"));
+    }
+
+    @Test
+    void aRecordedVersionWithoutAttributesHasAnEmptyMap() throws Exception {
+        ObjectNode recorded = new JsonMapper().valueToTree(publish(anna, 1).version());
+        recorded.remove("attributes");
+
+        assertThat(new JsonMapper().treeToValue(recorded, ArtifactVersion.class).attributes())
+                .isEmpty();
     }
 
     @Test
@@ -284,7 +295,7 @@ class ArtifactsTest {
     @Test
     void listsVersionsAndSearchesArtifacts() throws Exception {
         for (int seed = 1; seed <= 3; seed++) publish(anna, seed);
-        ben.publish(new ArtifactName("Game build+1"), tree(4), BODY, 9, 1, "");
+        ben.publish(new ArtifactName("Game build+1"), tree(4), BODY, 9, 1, "", Map.of());
 
         assertThat(ben.versions(Reference.parse("model"), 2))
                 .extracting(ArtifactVersion::number)
@@ -356,7 +367,7 @@ class ArtifactsTest {
     }
 
     private static PublishedVersion publish(Artifacts owner, int seed) throws AgentException {
-        return owner.publish(MODEL, tree(seed), BODY, 9, 1, "");
+        return owner.publish(MODEL, tree(seed), BODY, 9, 1, "", Map.of());
     }
 
     private static String tree(int seed) {

@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
@@ -444,6 +445,7 @@ class TreeDownloadsTest {
                 header.getInt(12),
                 Instant.EPOCH,
                 "",
+                Map.of(),
                 null);
         agents.awaitHolder("anna", version);
         return version;

@@ -156,6 +156,7 @@ class ArtifactQueries {
                 version.files(),
                 version.time(),
                 version.message(),
+                version.attributes(),
                 version.signature(),
                 copies.count(version.contents(), sight));
     }

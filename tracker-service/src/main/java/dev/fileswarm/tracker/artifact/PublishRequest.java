@@ -10,6 +10,8 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A signed version and the signed move of a tag to it. */
 record PublishRequest(
@@ -32,6 +34,9 @@ record PublishRequest(
 
         @NotNull @Schema(description = "At most " + MAX_MESSAGE_LENGTH + " characters; may be empty.")
         String message,
+
+        @Schema(description = "Optional signed fields: " + Attributes.RULE + ".") @Nullable
+        Map<String, String> attributes,
 
         @NotNull @Pattern(regexp = SIGNATURE, message = SIGNATURE_RULE)
         String signature,
@@ -70,7 +75,18 @@ record PublishRequest(
         }
         TagMove move = new TagMove(tag.name(), number, tag.counter(), tag.signature());
         return new VersionDocument(
-                id.versionKey(number), member, number, tree, body, size, files, parseTime(), message, signature, move);
+                id.versionKey(number),
+                member,
+                number,
+                tree,
+                body,
+                size,
+                files,
+                parseTime(),
+                message,
+                Attributes.requireValid("attributes", attributes),
+                signature,
+                move);
     }
 
     private static boolean isAllowedInMessage(int codePoint) {

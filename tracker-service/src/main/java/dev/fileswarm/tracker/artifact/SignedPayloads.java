@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.artifact;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The bytes that an owner signs for a version and for a tag move, as docs/artifacts.md specifies them. */
 final class SignedPayloads {
@@ -17,7 +19,8 @@ final class SignedPayloads {
                 field("size", version.size()),
                 field("files", version.files()),
                 field("time", version.time().toEpochMilli()),
-                field("message", version.message()));
+                field("message", version.message()),
+                fields(version.attributes()));
     }
 
     static byte[] ofTagMove(String cluster, ArtifactId id, VersionDocument version) {
@@ -35,6 +38,13 @@ final class SignedPayloads {
         String header = domain + "\n" + field("cluster", cluster)
                 + field("owner", id.owner().key()) + field("name", id.name());
         return (header + String.join("", fields)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String fields(Map<String, String> attributes) {
+        return attributes.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(entry -> field("attribute", entry.getKey()) + field("value", entry.getValue()))
+                .collect(Collectors.joining());
     }
 
     private static String field(String name, Object value) {

@@ -3,6 +3,8 @@ package dev.fileswarm.tracker.artifact;
 import dev.fileswarm.tracker.shared.ContentId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
@@ -25,8 +27,12 @@ record VersionDocument(
         long files,
         Instant time,
         String message,
+        Map<String, String> attributes,
         String signature,
         TagMove tag) {
+    VersionDocument {
+        attributes = Objects.requireNonNullElse(attributes, Map.of());
+    }
 
     /** The contents that make up a complete copy. Nobody needs to hold an empty body. */
     List<ContentId> contents() {

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.artifact;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
+import java.util.Map;
 
 @Schema(name = "Version", description = "The signature covers every field except ownerKey and completeCopies.")
 record VersionView(
@@ -34,6 +35,10 @@ record VersionView(
         Instant time,
 
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) String message,
+
+        @Schema(requiredMode = Schema.RequiredMode.REQUIRED, description = "Optional signed fields.")
+        Map<String, String> attributes,
+
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) String signature,
 
         @Schema(

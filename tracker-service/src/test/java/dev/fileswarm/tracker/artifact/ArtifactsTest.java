@@ -14,10 +14,13 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,12 +47,13 @@ class ArtifactsTest {
 
     @Test
     void a_published_version_is_read_back_with_its_signatures() {
-        TestVersion first = version(1).withMessage("two\nlines 😀");
+        TestVersion first = version(1).withMessage("two\nlines 😀").withAttributes(Map.of("id", "é 1", "cuts", "x"));
         JsonNode sent = Api.JSON.readTree(Api.JSON.writeValueAsString(first.request()));
 
         JsonNode stored = first.publish().is(201).json();
 
-        for (String field : List.of("number", "tree", "body", "size", "files", "time", "message", "signature"))
+        for (String field :
+                List.of("number", "tree", "body", "size", "files", "time", "message", "attributes", "signature"))
             assertThat(stored.get(field)).as(field).isEqualTo(sent.get(field));
         assertThat(stored.get("owner").asString()).isEqualTo(ann.name());
         assertThat(stored.get("ownerKey").asString()).isEqualTo(ann.key());
@@ -166,6 +170,8 @@ class ArtifactsTest {
                 "2026-09-21T14:13:20.124Z",
                 "message",
                 "forged",
+                "attributes",
+                Map.of("added", "later"),
                 "tag",
                 otherTag.get("tag"));
 
@@ -188,6 +194,11 @@ class ArtifactsTest {
                 Map.entry("time", "2026-09-21T14:13:20.1234Z"),
                 Map.entry("message", "x".repeat(1_001)),
                 Map.entry("message", "\033[2J"),
+                Map.entry("attributes", Map.of("a.b", "x")),
+                Map.entry("attributes", Map.of("a", "x".repeat(257))),
+                Map.entry("attributes", Map.of("a", "\0")),
+                Map.entry("attributes", Collections.singletonMap("a", null)),
+                Map.entry("attributes", IntStream.range(0, 9).boxed().collect(Collectors.toMap(i -> "a" + i, i -> ""))),
                 Map.entry("signature", "short"));
 
         for (Map.Entry<String, Object> field : invalid)

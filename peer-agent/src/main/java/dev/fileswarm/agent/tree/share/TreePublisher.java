@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Pushes a folder or a file: scans it, publishes the version, and serves it. Thread-safe. */
 public final class TreePublisher {
@@ -77,7 +78,8 @@ public final class TreePublisher {
                     scan.body(),
                     summary.totalFileBytes(),
                     summary.fileCount(),
-                    request.message());
+                    request.message(),
+                    Map.of());
             trees.add(TreeCopy.pushed(published.version(), source, request), folder);
             isAdded = true;
             Path servedFrom = request.snapshot() ? folder.snapshot() : source;
