@@ -1,38 +1,41 @@
 package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.Limits;
+import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
-/** Rates of networks as people write and read them. */
+/** Parses and formats bandwidth limits. */
+@NullMarked
 public final class Rates {
-    /** Who writes {@code Mb} tells the cases apart, and means bits; who writes {@code mb} does not. */
-    private static final Pattern BITS =
-            Pattern.compile("([0-9]{1,12})\\s*([KMG]?)(?:bit|bps|(?-i:(?<=[KMG])b))", Pattern.CASE_INSENSITIVE);
+    private static final Set<String> UNLIMITED = Set.of("off", "none", "unlimited");
+    private static final BigDecimal MAX_BYTES_PER_SECOND = BigDecimal.valueOf(Long.MAX_VALUE / Byte.SIZE);
 
-    private static final String EXAMPLES = "such as 500KB/s, 10MB/s, 80Mbit/s, or off";
+    /** {@code Mb} is bits, since its writer distinguishes the cases. {@code mb} is bytes, and {@code mbps} bits. */
+    private static final Pattern BITS = Pattern.compile("(?i)([KMGT]i?)?(?:bits?|(?-i:(?!Bps))bps|(?-i:(?<=[KMGT])b))");
 
     private Rates() {}
 
     /**
-     * Parses {@code 500KB/s}, {@code 10MiB}, {@code 80Mbit/s}, {@code off}.
+     * Parses a rate such as {@code 1.5MB/s}, {@code 10MBps} or {@code 80Mbit/s}.
      *
-     * @return bytes a second; 0 for off
-     * @throws CommandFailure if it is none
+     * @return bytes per second, or 0 for no limit
+     * @throws CommandFailure if the text is not a usable rate
      */
     public static long parse(String text, String option) {
-        String rate = text.strip().replaceFirst("(?i)/s$", "");
-        if (rate.equalsIgnoreCase("off")) return 0;
-        Matcher bits = BITS.matcher(rate);
-        long bytesPerSecond = bits.matches() ? bytesOf(bits) : bytesOf(rate, text, option);
-        if (bytesPerSecond < Limits.LEAST_BYTES_PER_SECOND) {
-            throw CommandFailure.usage(
-                    option + " " + text + " is too slow: peers would take each other for gone",
-                    "the least is " + Limits.LEAST_BYTES_PER_SECOND / 1024 + "KiB/s");
-        }
+        if (UNLIMITED.contains(text.strip().toLowerCase(Locale.ROOT))) return 0;
+        Quantity rate = Quantity.parse(text, option).orElseThrow(() -> invalid(text, option));
+        long unitBits = unitBits(rate.unit()).orElseThrow(() -> invalid(text, option));
+        if (rate.number().signum() == 0) return 0;
+        long bytesPerSecond = rate.times(unitBits).divide(BigDecimal.valueOf(Byte.SIZE)).min(MAX_BYTES_PER_SECOND).longValue();
+        if (bytesPerSecond < Limits.LEAST_BYTES_PER_SECOND) throw tooLow(text, option, bytesPerSecond);
         return bytesPerSecond;
     }
 
@@ -41,22 +44,25 @@ public final class Rates {
         return bytesPerSecond == 0 ? "no limit" : Count.rate(bytesPerSecond);
     }
 
-    private static long bytesOf(Matcher bits) {
-        long factor = switch (bits.group(2).toUpperCase(Locale.ROOT)) {
-            case "K" -> 1_000;
-            case "M" -> 1_000_000;
-            case "G" -> 1_000_000_000;
-            default -> 1;
-        };
-        long number = Long.parseLong(bits.group(1));
-        return number > Long.MAX_VALUE / factor ? Long.MAX_VALUE / 8 : number * factor / 8;
+    private static OptionalLong unitBits(String unit) {
+        String amount = unit.replaceFirst("(?i)/(s|sec|second)$", "");
+        Matcher bits = BITS.matcher(amount);
+        if (bits.matches()) return Sizes.unitBytes(bits.group(1) == null ? "B" : bits.group(1) + "B");
+        OptionalLong bytes = Sizes.unitBytes(amount.replaceFirst("Bps$", "B"));
+        return bytes.isPresent() ? OptionalLong.of(bytes.getAsLong() * Byte.SIZE) : bytes;
     }
 
-    private static long bytesOf(String rate, String text, String option) {
-        try {
-            return Sizes.parse(rate, option);
-        } catch (CommandFailure e) {
-            throw CommandFailure.usage(option + " \"" + text + "\" is no rate", EXAMPLES);
-        }
+    private static CommandFailure invalid(String text, String option) {
+        return CommandFailure.usage(
+                "invalid rate \"" + text + "\" for " + option, "use a rate such as 500KB/s, 1.5MB/s or 80Mbit/s, or 0 for no limit");
+    }
+
+    private static CommandFailure tooLow(String text, String option, long bytesPerSecond) {
+        return new CommandFailure(
+                ExitStatus.USAGE,
+                "usage",
+                "rate \"" + text + "\" for " + option + " is too low",
+                "transfers would time out at " + Sizes.of(bytesPerSecond) + "/s",
+                "use at least " + Limits.LEAST_BYTES_PER_SECOND / 1024 + "KiB/s, or 0 for no limit");
     }
 }

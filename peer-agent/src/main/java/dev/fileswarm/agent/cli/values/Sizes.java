@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.OptionalLong;
 
 /** Sizes and times as people write and read them. */
 public final class Sizes {
-    private static final Pattern SIZE =
-            Pattern.compile("([0-9]{1,16})\\s*(B|[KMGT]iB|[KMGT]B|[KMGT])?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern UNIT = Pattern.compile("(?:([KMGT])(I)?)?(B|BYTES?)?");
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
 
     private Sizes() {}
@@ -20,21 +20,27 @@ public final class Sizes {
      * @throws CommandFailure if it is none
      */
     public static long parse(String text, String option) {
-        Matcher matcher = SIZE.matcher(text.strip());
-        if (!matcher.matches()) {
-            throw CommandFailure.usage(
-                    option + " \"" + text + "\" is no size", "give a number of bytes, such as 200B, 256KiB or 1MiB");
-        }
-        String unit = matcher.group(2) == null ? "B" : matcher.group(2).toUpperCase(Locale.ROOT);
-        long base = unit.endsWith("B") && !unit.contains("I") && unit.length() == 2 ? 1000 : 1024;
-        int power = "BKMGT".indexOf(unit.charAt(0));
-        long factor = 1;
-        for (int i = 0; i < power; i++) factor *= base;
+        Quantity size = Quantity.parse(text, option).orElseThrow(() -> invalid(text, option));
+        long unitBytes = unitBytes(size.unit()).orElseThrow(() -> invalid(text, option));
+        if (unitBytes == 1 && size.number().stripTrailingZeros().scale() > 0) throw invalid(text, option);
         try {
-            return Math.multiplyExact(Long.parseLong(matcher.group(1)), factor);
+            return size.times(unitBytes).toBigInteger().longValueExact();
         } catch (ArithmeticException e) {
-            throw CommandFailure.usage(option + " \"" + text + "\" is larger than any file", "give a smaller size");
+            throw CommandFailure.usage("size \"" + text + "\" for " + option + " is too large", "use a smaller size");
         }
+    }
+
+    /** The number of bytes in a unit, in any letter case; empty for an unknown unit. */
+    static OptionalLong unitBytes(String unit) {
+        Matcher matcher = UNIT.matcher(unit.toUpperCase(Locale.ROOT));
+        if (!matcher.matches()) return OptionalLong.empty();
+        if (matcher.group(1) == null) return OptionalLong.of(1);
+        boolean isDecimal = matcher.group(2) == null && matcher.group(3) != null;
+        return OptionalLong.of(Math.powExact(isDecimal ? 1000L : 1024L, "KMGT".indexOf(matcher.group(1)) + 1));
+    }
+
+    private static CommandFailure invalid(String text, String option) {
+        return CommandFailure.usage("invalid size \"" + text + "\" for " + option, "use a size such as 200B, 256KiB or 1.5GB");
     }
 
     /** Such as {@code 1.5 GiB}. */

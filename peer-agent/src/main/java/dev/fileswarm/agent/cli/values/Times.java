@@ -10,36 +10,51 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.math.BigDecimal;
 
 /** Reads lengths of time as people write them, and shows points in time as they read them. */
 public final class Times {
-    private static final Pattern TIME = Pattern.compile("([0-9]{1,9})\\s*([smhd]?)");
     private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
     private Times() {}
 
-    /** {@code 600}, {@code 90s}, {@code 10m}, {@code 2h}, {@code 3d} or ISO 8601 such as {@code PT10M}. */
+    /** {@code 600}, {@code 90s}, {@code 10 min}, {@code 1.5h}, {@code 1h30m}, {@code 3d} or ISO 8601 such as {@code PT10M}. */
     public static Duration parse(String option, String text) {
         String lower = text.strip().toLowerCase(Locale.ROOT);
-        Duration time = null;
-        Matcher matcher = TIME.matcher(lower);
-        if (matcher.matches()) {
-            long number = Long.parseLong(matcher.group(1));
-            time = switch (matcher.group(2)) {
-                case "m" -> Duration.ofMinutes(number);
-                case "h" -> Duration.ofHours(number);
-                case "d" -> Duration.ofDays(number);
-                default -> Duration.ofSeconds(number);
-            };
-        } else if (lower.startsWith("p")) {
-            time = iso(lower);
-        }
+        Duration time = lower.startsWith("p") ? iso(lower) : sumOfParts(lower, option);
         if (time == null || time.isNegative() || time.compareTo(LONGEST) > 0) {
             throw CommandFailure.usage(
-                    option + " \"" + text + "\" is no length of time", "give seconds, or such as 90s, 10m, 2h or 3d");
+                    "invalid duration \"" + text + "\" for " + option, "use seconds, or a duration such as 90s, 10m, 1.5h or 3d");
         }
         return time;
+    }
+
+    /** Null if a part is malformed or too long. */
+    private static Duration sumOfParts(String text, String option) {
+        String[] parts = text.split("(?<=[a-z])\\s*(?=[0-9])", -1);
+        Duration sum = Duration.ZERO;
+        for (String part : parts) {
+            Quantity quantity = Quantity.parse(part, option).orElse(null);
+            if (quantity == null || (parts.length > 1 && quantity.unit().isEmpty())) return null;
+            Duration unit = unit(quantity.unit());
+            if (unit == null) return null;
+            BigDecimal millis = quantity.times(unit.toMillis());
+            if (millis.compareTo(BigDecimal.valueOf(LONGEST.toMillis())) > 0) return null;
+            sum = sum.plusMillis(millis.longValue());
+        }
+        return sum;
+    }
+
+    private static Duration unit(String name) {
+        return switch (name) {
+            case "", "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(1);
+            case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(1);
+            case "h", "hr", "hrs", "hour", "hours" -> Duration.ofHours(1);
+            case "d", "day", "days" -> Duration.ofDays(1);
+            case "w", "week", "weeks" -> Duration.ofDays(7);
+            default -> null;
+        };
     }
 
     /** @param instant ISO 8601; what is none, in a file that somebody has changed, stays as it is */

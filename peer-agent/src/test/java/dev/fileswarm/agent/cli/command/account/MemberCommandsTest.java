@@ -197,7 +197,7 @@ class MemberCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "fast", "-1", "0", "1KB/s", "10MB/h", "99999999999999999999", "MB/s"})
+    @ValueSource(strings = {"", "fast", "-1", "1KB/s", "10MB/h", "99999999999999999999", "MB/s"})
     void a_rate_that_is_none_is_refused_by_name(String rate) {
         for (String command : List.of("peer alice --limit-up=", "get x --limit-up=", "limit --up=")) {
             String[] words = (command + "RATE").split(" ");
