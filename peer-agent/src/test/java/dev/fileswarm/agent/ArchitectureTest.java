@@ -36,10 +36,11 @@ class ArchitectureTest {
             "tracker",
             "model");
 
-    /** The one list of who may use whom; {@code cli}, the composition root, may use all, and nobody uses it. */
+    /** The one list of who may use whom; {@code cli}, the composition root, may use all, and nobody uses it. All may use {@code text}. */
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
             Map.entry("model", Set.of()),
             Map.entry("time", Set.of()),
+            Map.entry("text", Set.of()),
             Map.entry("hash", Set.of("model")),
             Map.entry("tree", Set.of("model", "hash")),
             Map.entry("tree.scan", Set.of("tree", "model", "hash")),
@@ -224,7 +225,7 @@ class ArchitectureTest {
             for (Dependency dependency : origin.getDirectDependenciesFromSelf()) {
                 String from = packageOf(origin);
                 String to = packageOf(dependency.getTargetClass());
-                if (to == null || to.equals(from) || from.equals("cli")) continue;
+                if (to == null || to.equals(from) || to.equals("text") || from.equals("cli")) continue;
                 if (!ARROWS.getOrDefault(from, Set.of()).contains(to))
                     forbidden.add(from + " -> " + to + ": " + dependency);
             }
@@ -278,10 +279,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheShellKnowsJline() {
+    void onlyTheShellAndTextKnowJline() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(ROOT + ".shell..")
+                .resideOutsideOfPackages(ROOT + ".shell..", ROOT + ".text..")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.jline.."))
                 .check(CLASSES);

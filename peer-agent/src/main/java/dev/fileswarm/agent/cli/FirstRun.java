@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.SignedOut;
-import dev.fileswarm.agent.cli.output.Printable;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;

@@ -22,6 +22,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Option;
+import dev.fileswarm.agent.cli.output.Screen;
 
 /** The command line's entry. */
 @CommandLine.Command(
@@ -92,7 +93,7 @@ public final class Main extends GlobalOptions implements Runnable {
                 .setOut(new java.io.PrintWriter(surroundings.out(), true))
                 .setErr(new java.io.PrintWriter(surroundings.err(), true))
                 .setColorScheme(
-                        CommandLine.Help.defaultColorScheme(Output.allowsColour(surroundings) ? Ansi.ON : Ansi.OFF))
+                        CommandLine.Help.defaultColorScheme(Screen.ofOut(surroundings).hasColour() ? Ansi.ON : Ansi.OFF))
                 .setAbbreviatedOptionsAllowed(false)
                 .setExpandAtFiles(false) // names and texts may begin with @
                 .setUsageHelpWidth(100)

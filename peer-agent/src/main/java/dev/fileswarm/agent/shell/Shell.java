@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import dev.fileswarm.agent.text.Printable;
+import java.util.Optional;
 
 /** Reads lines and has them run, until the input ends or somebody says so. No line ends it by accident. */
 public final class Shell {
@@ -12,6 +14,8 @@ public final class Shell {
     /** Words for what runs until it is stopped. */
     public static final Set<String> OUTSIDE = Set.of("tracker", "store", "build", "demo", "peer", "seed", "shell");
 
+    private static final Set<String> CONSENTS = Set.of("y", "yes");
+    private static final Set<String> REFUSALS = Set.of("n", "no");
     private static final int MAX_TRIES = 3;
     private static final int MAX_ROUNDS = 5; // of questions for one command
     private static final int USAGE = 2;
@@ -30,7 +34,7 @@ public final class Shell {
     /** @return 0 when a person ended it; for a pipe, the status of the last command that failed, 0 where none did */
     public int run() {
         if (console.isTerminal()) {
-            say("\"help\" lists the commands, Tab completes, \"quit\" or Ctrl-D leaves.");
+            say("Type \"help\" for commands. Tab completes, Ctrl-D exits.");
             new SignIn(console, host).ask();
         }
         boolean wasSignedIn = host.isSignedIn();
@@ -40,7 +44,7 @@ public final class Shell {
                 case Typed.End _ -> {
                     return leave();
                 }
-                case Typed.Interrupted _ -> say("Ctrl-C leaves nothing here; Ctrl-D or \"quit\" does.");
+                case Typed.Interrupted _ -> say("Press Ctrl-D to exit");
                 case Typed.Line(String text) -> {
                     ShellLine cut = ShellLine.of(cutOff(text));
                     if (isEnding(cut)) return leave();
@@ -69,7 +73,7 @@ public final class Shell {
     private Typed nextPasted() {
         String text = pasted;
         pasted = "";
-        console.err().println(prompt() + Plain.of(text.lines().findFirst().orElse("")));
+        console.err().println(prompt() + Printable.excerpt(text.lines().findFirst().orElse("")));
         return new Typed.Line(text);
     }
 
@@ -101,8 +105,8 @@ public final class Shell {
         String word = lower(line.word(0));
         String unclosed = line.unclosed();
         if (!unclosed.isEmpty() && isOneCommand(line)) {
-            refuse("this quote is not closed: " + Plain.of(unclosed)
-                    + "; a backslash before it makes it a part of the word");
+            refuse("unclosed quote: " + Printable.excerpt(unclosed)
+                    + "; close it, or escape it with a backslash");
             return;
         }
         switch (OldWords.meaningOf(line)) {
@@ -110,7 +114,7 @@ public final class Shell {
             case OldWords.Explained explained -> refuse(explained.why());
             case null -> {
                 if (OUTSIDE.contains(word))
-                    refuse("\"" + word + "\" runs until it is stopped: start it outside of" + " the shell, fileswarm "
+                    refuse("\"" + word + "\" cannot run inside the shell; in another terminal, run: fileswarm "
                             + word);
                 else if (host.commands().contains(word) || word.startsWith("-")) run(TextLines.arguments(line));
                 else unknown(line);
@@ -127,7 +131,7 @@ public final class Shell {
         List<String> whole = new ArrayList<>(arguments);
         if (!askMissing(whole)) {
             pasted = "";
-            refuse("nothing done");
+            refuse("cancelled");
             return;
         }
         int result = host.run(whole);
@@ -158,29 +162,35 @@ public final class Shell {
         arguments.add(answer);
     }
 
-    /** A line that is no command: perhaps a mistyped one, perhaps something to say to somebody. */
+    /** An unknown command is a typo, or a message whose command was left out. */
     private void unknown(ShellLine line) {
-        String nearest = host.nearest(line.word(0))
-                .map(near -> "; did you mean \"" + near + "\"?")
-                .orElse("");
-        String what = "\"" + Plain.of(line.word(0)) + "\" is no command" + nearest;
+        String nearest = host.nearest(line.word(0)).map(near -> "; did you mean \"" + near + "\"?").orElse("");
+        String what = "unknown command \"" + Printable.excerpt(line.word(0)) + "\"" + nearest;
         if (!host.isSignedIn() || !console.isTerminal()) { // what a script mistypes is no message
             refuse(what);
             return;
         }
         say(what);
+        askHowToSend().ifPresentOrElse(
+                command -> run(TextLines.arguments(ShellLine.of(command + " " + line.rest(0)))),
+                () -> say("nothing sent"));
+    }
+
+    /** The command that sends the line as a message. Pressing Enter at every question sends nothing. */
+    private Optional<String> askHowToSend() {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
-            String name = console.answer("Whom is the line for? (a name; blank: everybody, Ctrl-C: nobody) ")
-                    .orElse(null);
+            String name = console.answer("Send it as a message? Peer name, or Enter for everyone: ").orElse(null);
             if (name == null) break;
-            if (name.isEmpty() || isName(name)) {
-                run(TextLines.arguments(ShellLine.of(
-                        name.isEmpty() ? "broadcast " + line.rest(0) : "message " + name + " " + line.rest(0))));
-                return;
-            }
-            say("\"" + Plain.of(name) + "\" is no name of a peer");
+            if (name.isEmpty()) return confirms("Send it to everyone online?") ? Optional.of("broadcast") : Optional.empty();
+            if (REFUSALS.contains(lower(name))) break;
+            if (isName(name)) return Optional.of("message " + name);
+            say("invalid peer name \"" + Printable.excerpt(name) + "\"");
         }
-        refuse("said to nobody");
+        return Optional.empty();
+    }
+
+    private boolean confirms(String question) {
+        return console.answer(question + " [y/N] ").map(Shell::lower).filter(CONSENTS::contains).isPresent();
     }
 
     private static boolean isName(String text) {

@@ -16,6 +16,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.AttributedString;
 import org.jline.utils.Status;
+import dev.fileswarm.agent.text.Printable;
 
 /** A person at a terminal: lines can be edited and completed, and come back from the history. */
 public final class TerminalConsole implements ShellConsole {
@@ -117,7 +118,7 @@ public final class TerminalConsole implements ShellConsole {
 
     private void tellUnkept(String what) {
         if (history.problem().isEmpty()) return;
-        terminal.writer().println("fileswarm: " + what + ": " + Plain.of(history.problem()));
+        terminal.writer().println("fileswarm: " + what + ": " + Printable.excerpt(history.problem()));
         terminal.flush();
     }
 

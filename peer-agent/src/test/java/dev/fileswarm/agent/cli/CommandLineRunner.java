@@ -29,6 +29,7 @@ public final class CommandLineRunner {
     private final Map<String, String> environment = new HashMap<>();
     private Path userHome;
     private boolean terminal;
+    private int columns;
     private String input = "";
 
     /** @param folder home is {@code .fileswarm} in it, and it is the working folder */
@@ -48,7 +49,13 @@ public final class CommandLineRunner {
         return this;
     }
 
+    /** A terminal that is wide enough for any line. */
     public CommandLineRunner onTerminal() {
+        return onTerminal(1_000);
+    }
+
+    public CommandLineRunner onTerminal(int newColumns) {
+        columns = newColumns;
         terminal = true;
         return this;
     }
@@ -116,8 +123,7 @@ public final class CommandLineRunner {
                 userHome,
                 folder,
                 terminal,
-                terminal,
-                PROGRAM);
+                terminal, () -> columns, PROGRAM);
     }
 
     /** What a command left behind. */

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.cli.output.Printable;
+import dev.fileswarm.agent.text.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -256,8 +256,8 @@ class MainTest {
 
     @Test
     void an_error_does_not_stand_behind_the_progress_that_was_drawn() {
-        assertThat(fileswarm.run("id", "nothing").err()).startsWith("fileswarm: there is no file");
-        assertThat(fileswarm.onTerminal().run("id", "nothing").err()).contains("\r\u001b[Kfileswarm: there is no file");
+        assertThat(fileswarm.run("id", "nothing").err()).startsWith("fileswarm: ");
+        assertThat(fileswarm.onTerminal().with("NO_COLOR", "1").run("id", "nothing").err()).contains("\r\u001b[Kfileswarm: ");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShellTest {
     private final RecordingHost host = new RecordingHost();
@@ -58,8 +60,8 @@ class ShellTest {
         assertThat(run(console)).isEqualTo(2);
         assertThat(host.refused)
                 .hasSize(2)
-                .anyMatch(why -> why.startsWith("this quote is not closed: \"my film.mkv -o x;"))
-                .anyMatch(why -> why.startsWith("this quote is not closed: 'my film.mkv;"));
+                .anyMatch(why -> why.startsWith("unclosed quote: \"my film.mkv -o x;"))
+                .anyMatch(why -> why.startsWith("unclosed quote: 'my film.mkv;"));
         assertThat(host.ran)
                 .containsExactly(
                         List.of("message", "bob", "it's fine"),
@@ -125,14 +127,32 @@ class ShellTest {
 
     @Test
     void a_line_that_is_no_command_goes_to_whom_its_writer_says() {
-        ScriptedConsole console = terminal("lits of things", "bob", "hello, \"all\" of you", "");
+        ScriptedConsole console = terminal("lits of things", "bob", "hello, \"all\" of you", "", "Yes");
         run(console);
 
-        assertThat(console.seen()).contains("\"lits\" is no command; did you mean \"list\"?");
-        assertThat(console.asked).allMatch(question -> question.startsWith("Whom is the line for?"));
+        assertThat(console.seen()).contains("unknown command \"lits\"; did you mean \"list\"?");
+        assertThat(console.asked).hasSize(3).endsWith("Send it to everyone online? [y/N]");
         assertThat(host.ran)
                 .containsExactly(
                         List.of("message", "bob", "lits of things"), List.of("broadcast", "hello, \"all\" of you"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "n", "no", "list", "yes please", ScriptedConsole.CTRL_C})
+    void a_typo_is_broadcast_only_after_an_explicit_yes(String answer) {
+        ScriptedConsole console = terminal("sl", "", answer, "who");
+
+        run(console);
+
+        assertThat(host.ran).containsExactly(List.of("who"));
+        assertThat(console.seen()).contains("nothing sent");
+    }
+
+    @Test
+    void no_is_a_refusal_and_not_the_name_of_a_peer() {
+        run(terminal("sl", "No", "who"));
+
+        assertThat(host.ran).containsExactly(List.of("who"));
     }
 
     @Test
@@ -140,7 +160,7 @@ class ShellTest {
         ScriptedConsole console = pipe("lits", "", "list");
 
         assertThat(run(console)).isEqualTo(2);
-        assertThat(host.refused).containsExactly("\"lits\" is no command; did you mean \"list\"?");
+        assertThat(host.refused).containsExactly("unknown command \"lits\"; did you mean \"list\"?");
         assertThat(console.asked).isEmpty();
         assertThat(host.ran).containsExactly(List.of("list"));
     }
@@ -150,8 +170,7 @@ class ShellTest {
         ScriptedConsole console = terminal("hello", ScriptedConsole.CTRL_C, "hello", "no name", "?", "../x", "list");
         run(console);
 
-        assertThat(console.seen()).contains("\"no name\" is no name of a peer");
-        assertThat(host.refused).containsExactly("said to nobody", "said to nobody");
+        assertThat(console.seen()).contains("invalid peer name \"no name\"", "nothing sent");
         assertThat(host.ran).containsExactly(List.of("list"));
     }
 
@@ -161,7 +180,7 @@ class ShellTest {
         ScriptedConsole console = pipe("lits", "list");
 
         assertThat(run(console)).isEqualTo(2);
-        assertThat(host.refused).containsExactly("\"lits\" is no command; did you mean \"list\"?");
+        assertThat(host.refused).containsExactly("unknown command \"lits\"; did you mean \"list\"?");
         assertThat(console.asked).isEmpty();
         assertThat(host.ran).containsExactly(List.of("list"));
     }

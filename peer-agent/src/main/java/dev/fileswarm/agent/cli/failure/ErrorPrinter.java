@@ -4,7 +4,7 @@ import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.output.JsonLine;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.cli.output.Printable;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
+import dev.fileswarm.agent.cli.output.Screen;
 
 /** Says on stderr what went wrong, why, and what to try; as JSON when that was asked for. */
 public final class ErrorPrinter {
@@ -84,7 +85,7 @@ public final class ErrorPrinter {
 
     private void printText(CommandFailure failure) {
         surroundings.out().flush();
-        ErrorLines.print(surroundings.err(), failure.getMessage(), failure.why(), whatToTry(failure));
+        ErrorLines.print(surroundings.err(), Screen.ofErr(surroundings), failure.getMessage(), failure.why(), whatToTry(failure));
     }
 
     private String whatToTry(CommandFailure failure) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Map;
+import dev.fileswarm.agent.text.Printable;
 
 /**
  * What the program logs beside a command's own words, on stderr: as a line for people, or where {@code --json} was given as a

@@ -5,6 +5,8 @@ import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import java.io.PrintStream;
 import java.util.Map;
+import dev.fileswarm.agent.text.Printable;
+import java.util.List;
 
 /**
  * Where a command prints. Answers go to stdout, everything else to stderr. With {@code --json}, stdout holds JSON lines and
@@ -18,41 +20,26 @@ public final class Output {
     private final boolean isForPerson;
     private final boolean progress;
     private final Advice advice;
+    private final Screen outScreen;
+    private final Screen errScreen;
+    private final ProgressLine progressLine;
 
-    private Output(
-            PrintStream out,
-            PrintStream err,
-            boolean json,
-            boolean quiet,
-            boolean isForPerson,
-            boolean progress,
-            Advice advice) {
-        this.out = out;
-        this.err = err;
-        this.json = json;
-        this.quiet = quiet;
-        this.isForPerson = isForPerson;
-        this.progress = progress;
-        this.advice = advice;
+    private Output(Surroundings surroundings, GlobalOptions options) {
+        boolean isChatty = !options.json && !options.quiet;
+        this.out = surroundings.out();
+        this.err = surroundings.err();
+        this.json = options.json;
+        this.quiet = options.quiet;
+        this.isForPerson = surroundings.outIsTerminal() && isChatty;
+        this.progress = surroundings.errIsTerminal() && isChatty;
+        this.advice = Advice.of(surroundings, options);
+        this.outScreen = Screen.ofOut(surroundings);
+        this.errScreen = Screen.ofErr(surroundings);
+        this.progressLine = new ProgressLine(err, errScreen::columns);
     }
 
     public static Output of(Surroundings surroundings, GlobalOptions options) {
-        boolean isChatty = !options.json && !options.quiet;
-        return new Output(
-                surroundings.out(),
-                surroundings.err(),
-                options.json,
-                options.quiet,
-                surroundings.outIsTerminal() && isChatty,
-                surroundings.errIsTerminal() && isChatty,
-                Advice.of(surroundings, options));
-    }
-
-    /** Colour only on a terminal that can show it, and never against NO_COLOR (no-color.org). */
-    public static boolean allowsColour(Surroundings surroundings) {
-        return surroundings.errIsTerminal()
-                && surroundings.environment().getOrDefault("NO_COLOR", "").isEmpty()
-                && !"dumb".equals(surroundings.environment().get("TERM"));
+        return new Output(surroundings, options);
     }
 
     public boolean isJson() {
@@ -64,24 +51,50 @@ public final class Output {
         return isForPerson;
     }
 
+    /** The width of the terminal on stdout; {@link Integer#MAX_VALUE} for a pipe. */
+    public int columns() {
+        return outScreen.columns();
+    }
+
     /** A line of the answer, for people. */
-    public synchronized void line(String text) {
-        if (!json) out.println(Printable.text(text));
+    public void line(String text) {
+        line(Style.PLAIN.of(text));
+    }
+
+    /** A line of the answer in styles, which show only on a terminal and never with {@code --quiet}. */
+    public synchronized void line(Style.Span... spans) {
+        if (json) return;
+        StringBuilder line = new StringBuilder();
+        for (Style.Span span : spans) line.append(outScreen.paint(quiet ? Style.PLAIN : span.style(), span.text()));
+        progressLine.eraseIfDrawn();
+        out.println(line);
+    }
+
+    /** A line of the answer that is prose. On a terminal, it wraps below the end of the label. */
+    public synchronized void paragraph(String label, String text) {
+        if (json) return;
+        progressLine.eraseIfDrawn();
+        out.println(outScreen.labelled(Style.PLAIN, label, advice.complete(text)));
     }
 
     /** Confirms that something was done: a sentence for people, left out with {@code --quiet}. */
-    public synchronized void done(String sentence) {
-        if (!json && !quiet) out.println(Printable.text(advice.complete(sentence)));
+    public void done(String sentence) {
+        if (!quiet) paragraph("", sentence);
+    }
+
+    /** Chooses the wording of a line on stdout. Scripts rely on what a pipe gets, so that text never changes. */
+    public String wording(String onTerminal, String inPipe) {
+        return isForPerson ? onTerminal : inPipe;
     }
 
     /** Something worth knowing that is no part of the answer. */
     public synchronized void note(String sentence) {
-        if (!quiet) printNote("note", "fileswarm: ", sentence);
+        if (!quiet) printNote("note", Style.FAINT, "fileswarm: ", sentence);
     }
 
     /** Something that a person should look into; shown with {@code --quiet} too. */
     public synchronized void warn(String sentence) {
-        printNote("warning", "fileswarm: warning: ", sentence);
+        printNote("warning", Style.WARNING, "fileswarm: warning: ", sentence);
     }
 
     /** A question as it is to be put on stderr: whoever reads JSON there gets no other line. */
@@ -102,8 +115,17 @@ public final class Output {
     /** Draws over the current line of the terminal, where there is one; an empty text clears it. */
     public synchronized void progress(String text) {
         if (!progress) return;
-        err.print("\r" + Printable.of(text) + "\u001b[K");
-        err.flush();
+        if (text.isEmpty()) progressLine.erase();
+        else progressLine.draw(_ -> text);
+    }
+
+    /** Draws a progress bar for work that is measured in bytes. */
+    public void progress(String label, long doneBytes, long totalBytes) {
+        progress(new ProgressBar(label, doneBytes, totalBytes, List.of(ProgressBar.amount(doneBytes, totalBytes))));
+    }
+
+    synchronized void progress(ProgressBar bar) {
+        if (progress) progressLine.draw(bar::layout);
     }
 
     /** Ends the command where its answer did not get out, before something is done that relies on it. */
@@ -111,10 +133,10 @@ public final class Output {
         if (out.checkError()) throw ProcessOutput.notWritten(out);
     }
 
-    private void printNote(String type, String prefix, String text) {
+    private void printNote(String type, Style style, String prefix, String text) {
         String sentence = advice.complete(text);
-        if (progress) err.print("\r\u001b[K");
+        if (progress) progressLine.erase();
         if (json) err.println(JsonLine.of(type, Map.of("message", sentence)));
-        else err.println(prefix + Printable.text(sentence));
+        else err.println(errScreen.labelled(style, prefix, sentence));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import dev.fileswarm.agent.text.Printable;
 
 /** Prints the entries of a tree one at a time, since there may be millions. */
 @NullMarked

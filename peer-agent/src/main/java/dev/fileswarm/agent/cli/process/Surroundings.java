@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /**
  * What a command sees of the machine: streams, environment, folders. Tests give their own.
@@ -18,6 +19,7 @@ import java.util.Map;
  * @param in for commands that read data; questions are asked through {@code answers}
  * @param outIsTerminal whether a person reads the answer, and no program
  * @param errIsTerminal whether progress, and colour, may be drawn on {@code err}
+ * @param columns the current width of the terminal
  * @param program the program that the command is part of
  */
 public record Surroundings(
@@ -30,6 +32,7 @@ public record Surroundings(
         Path workingFolder,
         boolean outIsTerminal,
         boolean errIsTerminal,
+ IntSupplier columns,
         Program program) {
     private static final int BUFFER_BYTES = 8 * 1024;
 
@@ -44,8 +47,7 @@ public record Surroundings(
                 Path.of(System.getProperty("user.home")),
                 Path.of("").toAbsolutePath(),
                 isTerminal(1),
-                isTerminal(2),
-                program);
+                isTerminal(2), new TerminalWidth(isTerminal(1) ? 1 : 2, System.getenv()), program);
     }
 
     /** The same machine, with other streams and somebody else to ask. */
@@ -59,14 +61,13 @@ public record Surroundings(
                 userHome,
                 workingFolder,
                 outIsTerminal,
-                errIsTerminal,
-                program);
+                errIsTerminal, columns, program);
     }
 
     /** The same machine, where no progress is drawn. */
     public Surroundings withoutProgress() {
         return new Surroundings(
-                out, err, in, answers, environment, userHome, workingFolder, outIsTerminal, false, program);
+                out, err, in, answers, environment, userHome, workingFolder, outIsTerminal, false, columns, program);
     }
 
     /** The same machine, with output that nobody sees. */

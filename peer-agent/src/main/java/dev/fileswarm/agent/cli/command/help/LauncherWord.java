@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.help;
 
-import dev.fileswarm.agent.cli.output.Printable;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import java.util.ArrayList;

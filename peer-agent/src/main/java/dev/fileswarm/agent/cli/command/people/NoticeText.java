@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.people;
 
-import dev.fileswarm.agent.cli.output.Printable;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;

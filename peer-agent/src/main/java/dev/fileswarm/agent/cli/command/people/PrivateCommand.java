@@ -101,7 +101,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
         if (name != null) throw CommandFailure.usage("private list takes no name", "fileswarm private list");
         Optional<AgentService> agent = BackgroundAgent.running(home());
         List<PrivateTalk> talks = agent.isPresent() ? agent.get().people().privateTalks() : List.of();
-        Table table = new Table(output(), "private-link", "NAME", "SINCE", "OPENED BY");
+        Table table = new Table(output(), "private-link", "NAME", "SINCE", "OPENED BY").optional("SINCE");
         for (PrivateTalk talk : talks) {
             String since = Times.local(talk.since().toString());
             table.add(RecordFields.of(talk), talk.peer(), since, talk.byThem() ? talk.peer() : "you");

@@ -80,7 +80,7 @@ public final class WhoCommand extends Command {
     }
 
     private Table table() {
-        return new Table(output(), "peer", "NAME", "STATE", "LAST SEEN", "ADDRESS", "PORT");
+        return new Table(output(), "peer", "NAME", "STATE", "LAST SEEN", "ADDRESS", "PORT").optional("PORT", "ADDRESS", "LAST SEEN");
     }
 
     private void add(Table table, PeerInfo peer) {

@@ -46,7 +46,7 @@ final class ArtifactRows {
             if (isRequested) throw e;
             return false; // a tracker of a release without artifacts
         }
-        Table table = new Table(output, "artifact", "ARTIFACT", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE");
+        Table table = new Table(output, "artifact", "ARTIFACT", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE").optional("FILES", "PUSHED");
         found.stream().filter(filter).forEach(version -> add(table, version, version.reference()));
         if (table.size() == 0 && !isRequested) return false;
         table.print("no artifacts");

@@ -6,14 +6,18 @@ import dev.fileswarm.agent.service.FileRow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import dev.fileswarm.agent.cli.output.Output;
 
 /** Shows rows of the table of files. */
 final class FileRows {
-    static final String[] TITLES = {"FILE", "OWNER", "ADDRESS", "PORT", "SIZE", "ID"};
 
     private static final int MIN_SHOWN_DIGITS = 12;
 
     private FileRows() {}
+
+    static Table table(Output output) {
+        return new Table(output, "file", "FILE", "OWNER", "ADDRESS", "PORT", "SIZE", "ID").optional("PORT", "ADDRESS", "ID");
+    }
 
     /** Shows the rows, with as many digits of each id as tell it from the others. */
     static void addAll(Table table, List<FileRow> rows) {

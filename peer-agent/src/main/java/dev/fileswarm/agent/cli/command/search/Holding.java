@@ -33,7 +33,7 @@ final class Holding {
     }
 
     private static void show(Output output, List<Holder> holders, int chunkCount) {
-        Table table = new Table(output, "holder", "PEER", "CHUNKS", "ADDRESS", "PORT");
+        Table table = new Table(output, "holder", "PEER", "CHUNKS", "ADDRESS", "PORT").optional("PORT", "ADDRESS");
         for (Holder holder : holders) {
             PeerEndpoint endpoint =
                     holder.addresses().isEmpty() ? null : holder.addresses().getFirst();

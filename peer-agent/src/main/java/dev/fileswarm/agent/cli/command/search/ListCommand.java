@@ -139,7 +139,7 @@ public final class ListCommand extends Command {
     }
 
     private void show(List<FileRow> rows, String whenEmpty) {
-        Table table = new Table(output(), "file", FileRows.TITLES);
+        Table table = FileRows.table(output());
         FileRows.addAll(table, rows);
         table.print(whenEmpty);
     }

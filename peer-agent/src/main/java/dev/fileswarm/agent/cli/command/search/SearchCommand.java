@@ -75,7 +75,7 @@ public final class SearchCommand extends Command implements Lacking {
         OfferPages.Found found = OfferPages.read(member(), filter, limit);
         boolean hasArtifacts = ArtifactRows.show(
                 this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
-        Table table = new Table(output(), "file", FileRows.TITLES);
+        Table table = FileRows.table(output());
         FileRows.addAll(table, found.rows());
         if (!hasArtifacts || table.size() > 0) table.print("no file matches");
         if (found.isCut()) output().note("there are more files; --limit N shows more of them, further words narrow it");

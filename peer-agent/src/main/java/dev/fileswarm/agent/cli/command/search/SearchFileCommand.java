@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.output.Printable;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.model.ContentId;

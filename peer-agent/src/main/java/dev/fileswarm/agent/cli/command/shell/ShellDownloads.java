@@ -5,7 +5,7 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.download.DownloadTable;
 import dev.fileswarm.agent.cli.command.download.FetchLines;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.cli.output.Printable;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadStatus;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.cli.command.people.NoticeText;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.cli.output.Printable;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
 import dev.fileswarm.agent.service.NoticeLines;

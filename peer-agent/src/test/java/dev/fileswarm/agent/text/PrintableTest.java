@@ -1,10 +1,11 @@
-package dev.fileswarm.agent.cli.output;
+package dev.fileswarm.agent.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import dev.fileswarm.agent.cli.output.JsonLine;
 
 class PrintableTest {
     @Test
