@@ -2,8 +2,6 @@ package dev.fileswarm.tracker.content;
 
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,8 +25,6 @@ public record FileName(String text) {
     /** A character that a person would see by itself: no space, joiner or mark, nor one of the letters that fill a place. */
     private static final Pattern SEEN = Pattern.compile("[^\\p{Z}\\p{C}\\p{M}\\s\\u115F\\u1160\\u2800\\u3164\\uFFA0]");
 
-    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
-
     public FileName {
         problem(text).ifPresent(what -> {
             throw new IllegalArgumentException(what);
@@ -40,13 +36,13 @@ public record FileName(String text) {
         CharsetEncoder utf8 = StandardCharsets.UTF_8.newEncoder();
         if (text.isEmpty()) return Optional.of("must not be empty");
         if (text.equals(".") || text.equals("..")) return Optional.of("must not be . or ..");
-        if (text.indexOf('/') >= 0) return Optional.of("must not contain a /: it names a file, not a path");
+        if (text.indexOf('/') >= 0) return Optional.of("must be a file name without \"/\"");
         if (CONTROL.matcher(text).find()) return Optional.of("must not contain control characters");
-        if (!utf8.canEncode(text)) return Optional.of("must be proper Unicode");
-        if (TURNING.matcher(text).find()) return Optional.of("must not contain characters that turn text around");
-        if (!SEEN.matcher(text).find()) return Optional.of("must have a character that can be seen");
+        if (!utf8.canEncode(text)) return Optional.of("must be valid Unicode");
+        if (TURNING.matcher(text).find()) return Optional.of("must not contain bidirectional control characters");
+        if (!SEEN.matcher(text).find()) return Optional.of("must contain a visible character");
         if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES)
-            return Optional.of("must have at most " + MAX_BYTES + " bytes in UTF-8");
+            return Optional.of("must be at most " + MAX_BYTES + " bytes in UTF-8");
         return Optional.empty();
     }
 
@@ -55,12 +51,8 @@ public record FileName(String text) {
         return text.toLowerCase(Locale.ROOT);
     }
 
-    /** Runs of letters and digits, in lower case, each once. A name typed on another system has the same words. */
+    /** Returns the terms under which a search finds this name. */
     public static List<String> words(String text) {
-        String alike = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-        return Arrays.stream(BETWEEN_WORDS.split(alike))
-                .filter(word -> !word.isEmpty())
-                .distinct()
-                .toList();
+        return SearchTerms.ofName(text);
     }
 }

@@ -10,14 +10,18 @@ import org.jspecify.annotations.Nullable;
 public final class SearchWords {
     private static final int MAX_WORDS = 16;
 
+    /** A word has a term for each change of script, and each term may cost a query. The first terms narrow the search enough. */
+    private static final int MAX_TERMS = 32;
+
     private SearchWords() {}
 
-    /** Returns the words in the form of {@link FileName#words}; none if the parameter is absent or blank. */
+    /** Returns the terms to look for; none if the parameter is absent or blank. */
     public static List<String> parse(@Nullable String q) {
         if (q == null || q.isBlank()) return List.of();
-        List<String> words = FileName.words(q);
-        if (words.isEmpty()) throw ProblemException.invalid("q", "must have a letter or digit");
-        if (words.size() > MAX_WORDS) throw ProblemException.invalid("q", "must have at most " + MAX_WORDS + " words");
-        return words;
+        List<String> terms = SearchTerms.ofQuery(q);
+        if (terms.isEmpty()) throw ProblemException.invalid("q", "must contain a letter or digit");
+        if (SearchTerms.countWords(q) > MAX_WORDS)
+            throw ProblemException.invalid("q", "must have at most " + MAX_WORDS + " words");
+        return terms.stream().limit(MAX_TERMS).toList();
     }
 }

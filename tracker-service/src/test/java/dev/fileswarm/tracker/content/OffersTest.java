@@ -240,7 +240,7 @@ class OffersTest {
         assertThat(search(mark + " bian")).isEmpty();
         assertThat(search(mark + " 12 4")).hasSize(1);
         assertThat(search(mark + " grü")).hasSize(2);
-        assertThat(search(mark + " GRÜSSE")).isEmpty();
+        assertThat(search(mark + " GRÜSSE")).hasSize(1);
         assertThat(search(mark + " k.*")).hasSize(1);
         assertThat(search(mark + " deb missing")).isEmpty();
         api().get("/api/v1/offers?q=" + encoded("*?!"))

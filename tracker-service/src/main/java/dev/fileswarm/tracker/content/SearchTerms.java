@@ -1,0 +1,116 @@
+package dev.fileswarm.tracker.content;
+
+import java.text.Normalizer;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tokenizes names and queries. A name matches if each term of the query is a prefix of one of the name's terms.
+ *
+ * <p>Words are folded, so that case and accents do not matter. Scripts without spaces between words would need a
+ * dictionary to find them, and dictionaries lack most proper names. Such text is indexed by its suffixes instead, which
+ * lets a query match at any position.
+ *
+ * <p>Terms contain only letters, digits and marks, so they need no quoting in a regular expression.
+ */
+@NullMarked
+final class SearchTerms {
+    /** Suffixes are truncated to this many code points, which keeps the index linear in the length of a name. */
+    private static final int MAX_SUFFIX = 8;
+
+    /** Han, kana with its length mark, Korean (which joins compounds), and the scripts of Southeast Asia. */
+    private static final String UNSPACED =
+            "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}ー\\p{IsHangul}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}";
+
+    private static final String UNSPACED_LETTER = "[\\p{L}\\p{N}&&[" + UNSPACED + "]]";
+    private static final String SPACED_LETTER = "[\\p{L}\\p{N}&&[^" + UNSPACED + "]]";
+    private static final Pattern RUN = Pattern.compile("(?<unspaced>" + UNSPACED_LETTER + "[" + UNSPACED_LETTER
+            + "\\p{M}]*)|" + SPACED_LETTER + "[" + SPACED_LETTER + "\\p{M}]*");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}\\p{M}]*");
+    private static final Pattern UNFOLDED_WORD = Pattern.compile("[\\p{L}\\p{N}]+");
+
+    /**
+     * What people leave out when they type: accents, Hebrew and Arabic vowel points, the soft hyphen, the tatweel and the
+     * zero-width joiner. Kana voicing marks and the vowel signs of Indic scripts are part of the spelling.
+     */
+    private static final Pattern OPTIONAL = Pattern.compile(
+            "[\\p{M}&&[\\p{IsInherited}\\p{IsHebrew}\\p{IsArabic}]&&[^\\u3099\\u309A]]|[\\u00AD\\u0640\\u200D]");
+
+    private SearchTerms() {}
+
+    /** Returns the terms to store for a name. */
+    static List<String> ofName(String name) {
+        // Older trackers on the same store look for unfolded words.
+        String unfolded = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        Set<String> terms = new LinkedHashSet<>(UNFOLDED_WORD
+                .matcher(unfolded)
+                .results()
+                .map(MatchResult::group)
+                .toList());
+        if (name.chars().anyMatch(unit -> unit > 0x7F)) addTerms(name, 1, terms);
+        return List.copyOf(terms);
+    }
+
+    /** Returns the terms to look for, in the order of the query. */
+    static List<String> ofQuery(String query) {
+        Set<String> terms = new LinkedHashSet<>();
+        addTerms(query, MAX_SUFFIX, terms);
+        return List.copyOf(terms);
+    }
+
+    /** Counts the distinct words that spaces and punctuation separate. */
+    static long countWords(String text) {
+        return WORD.matcher(fold(text))
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .count();
+    }
+
+    /** Adds each spaced word, and a window at every {@code step} code points of unspaced text. */
+    private static void addTerms(String text, int step, Set<String> terms) {
+        for (MatchResult run : RUN.matcher(fold(text)).results().toList()) {
+            if (run.group("unspaced") == null) {
+                terms.add(run.group());
+                continue;
+            }
+            int[] points = run.group().codePoints().toArray();
+            for (int start = 0; start < points.length; start += step)
+                terms.add(new String(points, start, Math.min(MAX_SUFFIX, points.length - start)));
+        }
+    }
+
+    private static String fold(String text) {
+        String bare = OPTIONAL.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
+                .replaceAll("");
+        // The round trip through upper case expands ß to ss, and maps the dotless ı to i.
+        String caseless = bare.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
+        StringBuilder folded = new StringBuilder();
+        caseless.codePoints().forEach(point -> folded.append(plainForm(point)));
+        return Normalizer.normalize(folded, Normalizer.Form.NFC);
+    }
+
+    /** Maps the variants that Unicode does not decompose. */
+    private static String plainForm(int point) {
+        if (Character.isDigit(point)) return Integer.toString(Character.digit(point, 10));
+        if (point >= 'ァ' && point <= 'ヶ') return Character.toString(point - 'ァ' + 'ぁ');
+        return switch (point) {
+            case 'æ' -> "ae";
+            case 'œ' -> "oe";
+            case 'þ' -> "th";
+            case 'đ', 'ð' -> "d";
+            case 'ħ' -> "h";
+            case 'ł' -> "l";
+            case 'ø' -> "o";
+            case 'ς' -> "σ";
+            case 'ى', 'ی' -> "ي";
+            case 'ک' -> "ك";
+            default -> Character.toString(point);
+        };
+    }
+}

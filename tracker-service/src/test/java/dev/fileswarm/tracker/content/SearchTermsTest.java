@@ -1,0 +1,81 @@
+package dev.fileswarm.tracker.content;
+
+import static dev.fileswarm.tracker.Api.body;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.tracker.Api;
+import dev.fileswarm.tracker.TestContents;
+import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestTracker;
+import java.net.URLEncoder;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a search finds in names of different languages. */
+class SearchTermsTest {
+    private static final String OWNER = "polyglot";
+    private static Api api;
+
+    @BeforeAll
+    static void register() {
+        api = TestPeer.registered(TestTracker.shared().api(), OWNER).api();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Crème.txt | creme
+        Creme.txt | CRÈME
+        Cre\u0300me brûlée.txt | brul crème
+        Straße.pdf | STRASSE
+        Łódź Søren Œuvre.pdf | lodz soren oeuvre
+        İSTANBUL ılık.jpg | istanbul ILIK
+        Tiếng Việt Đà Nẵng.doc | viet da nang
+        Οδυσσέας.txt | ΟΔΥΣ
+        Ёлка.png | елка
+        שָׁלוֹם.txt | שלום
+        أَحْمَد ٢٠٢٤.pdf | احمد 2024
+        हिन्दी किताब.pdf | किता
+        北区销售数据.csv | 销售
+        北区销售数据.csv | 据 北区
+        Q3销售report2024年.xlsx | report2024 销售
+        中华人民共和国国民经济和社会发展统计公报.pdf | 共和国国民经济和社会发展统计
+        東京の売上データ一覧.xlsx | ﾃﾞｰﾀ
+        東京の売上データ一覧.xlsx | でーた
+        \uD842\uDFB7野家の牛丼.jpg | 野家
+        분기별매출보고서.hwp | 매출
+        รายงานยอดขายประจำปี.pdf | ประจำปี
+        """)
+    void finds(String name, String query) {
+        assertThat(offerAndSearch(name, query)).contains(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Crème.txt | reme
+        北区销售数据.csv | 售销
+        北区销售数据.csv | 北数
+        हिन्दी किताब.pdf | कुत्ता
+        ガラス.jpg | カラス
+        """)
+    void does_not_find(String name, String query) {
+        assertThat(offerAndSearch(name, query)).doesNotContain(name);
+    }
+
+    @Test
+    void a_name_keeps_the_terms_that_older_trackers_look_for() {
+        assertThat(SearchTerms.ofName("Crème 销售.TXT")).contains("crème", "销售", "txt");
+    }
+
+    private static List<String> offerAndSearch(String name, String query) {
+        api.post("/api/v1/offers", body("offers", List.of(body("name", name, "content", TestContents.fresh(1)))))
+                .is(200);
+        return api.get("/api/v1/offers?owner=" + OWNER + "&q=" + URLEncoder.encode(query, UTF_8))
+                .is(200)
+                .json()
+                .findValuesAsString("name");
+    }
+}
