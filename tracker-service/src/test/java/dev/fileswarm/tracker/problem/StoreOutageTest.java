@@ -18,7 +18,20 @@ import org.springframework.data.mongodb.UncategorizedMongoDbException;
 
 class StoreOutageTest {
     @ParameterizedTest
-    @CsvSource({"1, true", "6, true", "91, true", "112, true", "11602, true", "11000, false", "2, false", "13, false"})
+    @CsvSource({
+        "1, true",
+        "6, true",
+        "91, true",
+        "112, true",
+        "11602, true",
+        "43, true",
+        "134, true",
+        "462, true",
+        "14031, true",
+        "11000, false",
+        "2, false",
+        "13, false"
+    })
     void what_a_server_answers_is_an_outage_or_a_fault(int code, boolean outage) {
         ServerAddress server = new ServerAddress();
         MongoCommandException command = new MongoCommandException(
