@@ -1,7 +1,12 @@
 package dev.fileswarm.tracker.store;
 
+import com.mongodb.CreateIndexCommitQuorum;
 import com.mongodb.MongoCommandException;
+import com.mongodb.client.model.CreateIndexOptions;
+import com.mongodb.client.model.IndexModel;
+import com.mongodb.client.model.IndexOptions;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.bson.Document;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +27,9 @@ class IndexInitializer implements InitializingBean {
     private static final Document SMALL_PAGES =
             new Document("wiredTiger", new Document("configString", "memory_page_max=1M"));
 
+    /** Replaces the read timeout, which a new index on a large collection exceeds. */
+    private static final int BUILD_TIMEOUT_MINUTES = 30;
+
     private final MongoOperations mongo;
     private final List<StoreIndexes> contributions;
 
@@ -33,9 +41,28 @@ class IndexInitializer implements InitializingBean {
     @Override
     public void afterPropertiesSet() {
         contributions.forEach(contribution -> contribution.churning().forEach(this::createWithSmallPages));
+        CreateIndexOptions options = new CreateIndexOptions();
+        // By default a build waits for every voting member, so one that is down would block start-up.
+        // A standalone server rejects the option.
+        if (isReplicaSet()) options.commitQuorum(CreateIndexCommitQuorum.MAJORITY);
         contributions.stream()
                 .flatMap(contribution -> contribution.indexes().stream())
-                .forEach(wanted -> mongo.indexOps(wanted.collection()).createIndex(wanted.index()));
+                .forEach(wanted -> create(wanted, options));
+    }
+
+    private boolean isReplicaSet() {
+        return mongo.executeCommand(new Document("isMaster", 1)).containsKey("setName");
+    }
+
+    private void create(StoreIndexes.On wanted, CreateIndexOptions options) {
+        Document declared = wanted.index().getIndexOptions();
+        IndexOptions indexOptions = new IndexOptions()
+                .name(declared.getString("name"))
+                .unique(declared.getBoolean("unique", false))
+                .sparse(declared.getBoolean("sparse", false));
+        mongo.getCollection(wanted.collection())
+                .withTimeout(BUILD_TIMEOUT_MINUTES, TimeUnit.MINUTES)
+                .createIndexes(List.of(new IndexModel(wanted.index().getIndexKeys(), indexOptions)), options);
     }
 
     private void createWithSmallPages(String collection) {
@@ -46,7 +73,7 @@ class IndexInitializer implements InitializingBean {
                     .append("indexOptionDefaults", new Document("storageEngine", SMALL_PAGES)));
         } catch (DataAccessException e) {
             if (!(e.getCause() instanceof MongoCommandException)) throw e;
-            LOG.debug("Another tracker made {} first, or this store lets nobody choose its pages", collection, e);
+            LOG.debug("Collection {} already exists, or this store does not support page settings", collection, e);
         }
     }
 }
