@@ -17,7 +17,7 @@ x-confined: &confined
 
 x-mongodb: &mongodb
   <<: *confined
-  image: ${FILESWARM_MONGODB_IMAGE:-mongo:8}
+  image: ${FILESWARM_MONGODB_IMAGE:-mongo:8.0}
   command: ["mongod", "--replSet", "rs0", "--bind_ip_all", "--wiredTigerCacheSizeGB", "0.25"]
   user: "999:999"
   environment:
@@ -29,7 +29,7 @@ x-mongodb: &mongodb
   networks: [store]
   mem_limit: 768m
   cpus: 1.0
-  pids_limit: 256
+  pids_limit: 1024 # one thread per connection, and each tracker opens up to 100
   stop_grace_period: 30s
   healthcheck:
     test: ["CMD", "mongosh", "--quiet", "--eval", "db.adminCommand('ping').ok || quit(1)"]
@@ -56,8 +56,9 @@ x-tracker: &tracker
     - --open
     - --trusted-proxies=172.31.84.2
     - --allowed-hosts=balancer,${FILESWARM_HOSTS:-localhost}
-    - --mongodb=${FILESWARM_MONGODB_URI:-mongodb://mongodb-one,mongodb-two,mongodb-three/fileswarm?replicaSet=rs0}
-  environment: { FILESWARM_JAVA_OPTS: "-Xmx512m" }
+  environment:
+    FILESWARM_JAVA_OPTS: -Xmx512m
+    FILESWARM_MONGODB_URI: ${FILESWARM_MONGODB_URI:-mongodb://mongodb-one,mongodb-two,mongodb-three/fileswarm?replicaSet=rs0}
   tmpfs: ["/tmp:mode=1777,size=64m"]
   networks: [store, swarm]
   mem_limit: 1g

@@ -42,7 +42,7 @@ final class AllowedHosts extends OncePerRequestFilter {
                     response,
                     new ProblemException(
                             ErrorCode.WRONG_HOST,
-                            "This tracker answers to localhost, and to other names when it is started with"
+                            "This tracker does not accept that host name. Use localhost, or start the tracker with"
                                     + " --allowed-hosts NAME."));
     }
 

@@ -1,62 +1,121 @@
 package dev.fileswarm.tracker;
 
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** What a tracker says when it is ready: to people first, and in its last line to scripts. */
+/**
+ * The banner that a tracker prints when it is ready. Scripts read its labels and wait for its last line.
+ *
+ * @param certificate null for plain HTTP
+ * @param addresses this machine's plausible addresses, the likeliest first
+ */
+@NullMarked
 record Announcement(
         TrackerOptions options,
         Path data,
-        ServerCertificate certificate,
+        @Nullable ServerCertificate certificate,
         OperatorToken operator,
         int port,
         int managementPort,
-        String joinSecret) {
-    void print(PrintStream out) {
-        lines().forEach(out::println);
+        String joinSecret,
+        List<HostAddresses.Address> addresses) {
+
+    /** Prints the banner. Piped output has exactly one join link, so the alternatives go to standard error then. */
+    void print(PrintStream out, PrintStream err, boolean terminal) {
+        if (!terminal) alternatives().forEach(err::println);
+        lines(terminal).forEach(out::println);
         out.flush();
     }
 
-    List<String> lines() {
+    List<String> lines(boolean terminal) {
         List<String> lines = new ArrayList<>();
-        lines.add("  host        " + HostAddresses.hostName() + " (" + String.join(", ", HostAddresses.all()) + ")");
-        lines.add("  interface   " + url() + "/swagger-ui.html");
-        lines.add("  health      http://" + HostAddresses.urlHost(options.managementBind()) + ":" + managementPort
-                + "/actuator/health");
-        lines.add("  data        " + data + store());
-        lines.add("  access      " + access());
+        lines.add(line("host", HostAddresses.hostName() + " (" + String.join(", ", HostAddresses.all()) + ")"));
+        lines.add(line("interface", publicUrl() + "/swagger-ui.html"));
+        lines.add(line(
+                "health",
+                "http://" + HostAddresses.urlHost(options.managementBind()) + ":" + managementPort
+                        + "/actuator/health"));
+        lines.add(
+                line("data", data + (options.mongoUri() == null ? " (embedded store)" : " (the store is in MongoDB)")));
+        lines.add(line("access", access()));
         if (!options.isOpen()) lines.addAll(joining());
-        lines.add("  operator    " + (operator.justMade() ? "token " + operator.text() + ", kept" : "token kept")
-                + " in " + data.resolve(OperatorToken.FILE));
-        lines.add("fileswarm tracker listening on " + url());
+        if (terminal) lines.addAll(alternatives());
+        if (!options.isOpen() && certificate != null) lines.add(line("with curl", curl(certificate)));
+        lines.add(line("operator", operatorToken(terminal)));
+        lines.add("fileswarm tracker listening on " + listeningUrl());
         return lines;
     }
 
-    private String url() {
-        return (certificate == null ? "http" : "https") + "://" + HostAddresses.urlHost(options.bind()) + ":" + port;
+    /** Returns the base URL for other machines. */
+    String publicUrl() {
+        AdvertisedAddress advertised = options.advertised();
+        return advertised == null ? listeningUrl() : advertised.url(scheme(), port);
     }
 
-    private String store() {
-        return options.mongoUri() == null
-                ? " (embedded store: suits a team, not a city; no login, so keep this host to one user; --mongodb for"
-                        + " more)"
-                : " (accounts and files are in the MongoDB given)";
+    private String listeningUrl() {
+        boolean anyAddress = options.bind().isAnyLocalAddress() && !addresses.isEmpty();
+        return urlAt(anyAddress ? addresses.getFirst().ip() : options.bind());
+    }
+
+    private String urlAt(InetAddress address) {
+        return scheme() + "://" + HostAddresses.urlHost(address) + ":" + port;
+    }
+
+    private String scheme() {
+        return certificate == null ? "http" : "https";
     }
 
     private String access() {
-        String who = options.isOpen() ? "open: whoever reaches it may read and register" : "closed: join link needed";
+        String who =
+                options.isOpen() ? "open: anyone who can connect may read and register" : "closed: join link needed";
         return who + (certificate == null ? ", HTTP" : ", HTTPS");
     }
 
+    /** Without HTTPS, a proxy usually stands in front, whose address only {@code --advertise} can supply. */
     private List<String> joining() {
-        if (certificate == null) return List.of("  join secret " + joinSecret);
-        String link = url() + "#" + certificate.fingerprintText() + "." + joinSecret;
-        // What counts is the pin. An authority's certificate is for a name, too, and this is an address.
-        return List.of(
-                "  join link   " + link,
-                "  with curl   curl --insecure --pinnedpubkey '" + certificate.curlPin() + "' " + url()
-                        + "/api/v1/tracker");
+        List<String> lines = new ArrayList<>();
+        if (certificate == null) lines.add(line("join secret", joinSecret));
+        if (certificate != null || options.advertised() != null) lines.add(line("join link", link(publicUrl())));
+        return lines;
+    }
+
+    /** Returns a line for each further address of a tracker that listens on all of them. */
+    private List<String> alternatives() {
+        if (!options.bind().isAnyLocalAddress() || options.advertised() != null || addresses.size() < 2)
+            return List.of();
+        boolean withLinks = !options.isOpen() && certificate != null;
+        List<String> lines = new ArrayList<>();
+        for (HostAddresses.Address address : addresses.subList(1, addresses.size())) {
+            String url = urlAt(address.ip());
+            lines.add(line("or via " + address.interfaceName(), withLinks ? link(url) : url));
+        }
+        lines.add(line("", "(use --advertise ADDRESS to choose one)"));
+        return lines;
+    }
+
+    private String link(String url) {
+        return url + "#" + (certificate == null ? "" : certificate.fingerprintText()) + "." + joinSecret;
+    }
+
+    /** The pin authenticates the server; {@code --insecure} only skips the checks of issuer and host name. */
+    private String curl(ServerCertificate pinned) {
+        return "curl --insecure --pinnedpubkey '" + pinned.curlPin() + "' " + publicUrl() + "/api/v1/tracker";
+    }
+
+    /** People copy the join link from a terminal to pass it on, so the token is never shown beside it there. */
+    private String operatorToken(boolean terminal) {
+        Path file = data.resolve(OperatorToken.FILE);
+        return operator.justMade() && !terminal
+                ? "token " + operator.text() + ", kept in " + file
+                : "token kept in " + file;
+    }
+
+    private static String line(String label, String value) {
+        return "  %-11s %s".formatted(label, value);
     }
 }

@@ -20,12 +20,12 @@ record DataFolder(Path path) {
             create(path);
             refuseIfOthersCanWrite(path);
             if (Files.isWritable(path)) return new DataFolder(path);
-            throw StartFailure.failed("The data folder " + path + " cannot be written to. Choose another with --data.");
+            throw StartFailure.failed("the data folder " + path + " is not writable; choose another with --data");
         } catch (FileAlreadyExistsException e) {
-            throw StartFailure.failed(path + " is a file, not a folder. Choose another data folder with --data.");
+            throw StartFailure.failed(path + " is a file, not a folder; choose another data folder with --data");
         } catch (IOException e) {
-            throw StartFailure.failed(
-                    "The data folder " + path + " cannot be made: " + reason(e) + ". Choose another with --data.");
+            throw StartFailure.failed("cannot create the data folder " + path + ": " + StartFailures.reason(e)
+                    + "; choose another with --data");
         }
     }
 
@@ -41,9 +41,8 @@ record DataFolder(Path path) {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
         if (permissions.contains(PosixFilePermission.GROUP_WRITE)
                 || permissions.contains(PosixFilePermission.OTHERS_WRITE))
-            throw StartFailure.failed(
-                    "Others can write to the data folder " + path + ", and so put keys and data of their"
-                            + " own in it. Make it yours alone (chmod 700), or choose another with --data.");
+            throw StartFailure.failed("other users can write to the data folder " + path
+                    + " and could replace its keys; run chmod 700 on it, or choose another with --data");
     }
 
     Path file(String name) {
@@ -61,7 +60,7 @@ record DataFolder(Path path) {
             Path file = file(name);
             return Files.exists(file) ? Files.readString(file).strip() : null;
         } catch (IOException e) {
-            throw StartFailure.failed(file(name) + " cannot be read: " + reason(e) + ".");
+            throw StartFailure.failed("cannot read " + file(name) + ": " + StartFailures.reason(e));
         }
     }
 
@@ -78,11 +77,7 @@ record DataFolder(Path path) {
             }
             Files.move(unfinished, file(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw StartFailure.failed(file(name) + " cannot be written: " + reason(e) + ".");
+            throw StartFailure.failed("cannot write " + file(name) + ": " + StartFailures.reason(e));
         }
-    }
-
-    private static String reason(IOException e) {
-        return e.getClass().getSimpleName().replace("Exception", "") + " (" + e.getMessage() + ")";
     }
 }

@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker;
 
-import com.mongodb.ConnectionString;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.peer.Network;
 import java.net.InetAddress;
@@ -32,8 +31,7 @@ final class Options {
     static Path usualData(String home, Path userHome) {
         if (home != null && !home.isBlank()) return Path.of(home).resolve("tracker");
         if (!userHome.isAbsolute())
-            throw StartFailure.wrong(
-                    "This account has no home folder to keep data in. Name a folder for it: --data DIR.");
+            throw StartFailure.wrong("this account has no home folder; choose a data folder with --data DIR");
         return userHome.resolve(".fileswarm").resolve("tracker");
     }
 
@@ -44,20 +42,21 @@ final class Options {
         } catch (NumberFormatException e) {
             // Refused below.
         }
-        throw StartFailure.wrong(option + " " + text + " is no port: give 1024 to 65535, or 0 for a free one.");
+        throw StartFailure.wrong(
+                "invalid port \"" + text + "\" for " + option + " (use 1024 to 65535, or 0 for any free port)");
     }
 
     /** An address of this machine, or one that stands for all of them. */
-    static InetAddress bindAddress(String text) {
+    static InetAddress bindAddress(String option, String text) {
         try {
             InetAddress address = InetAddress.getByName(text);
             if (address.isAnyLocalAddress() || address.isLoopbackAddress()) return address;
             if (NetworkInterface.getByInetAddress(address) != null) return address;
-            throw StartFailure.wrong("--bind " + text + " is no address of this machine. It has: "
-                    + String.join(", ", HostAddresses.all()) + "; 0.0.0.0 and :: stand for all of them.");
+            throw StartFailure.wrong(option + " " + text + " is not an address of this machine (available: "
+                    + String.join(", ", HostAddresses.all()) + "; 0.0.0.0 or :: for all)");
         } catch (UnknownHostException | SocketException e) {
-            throw StartFailure.wrong("--bind " + text + " is no address. Give an IP address of this machine, or a host"
-                    + " name that resolves to one.");
+            throw StartFailure.wrong("cannot resolve \"" + text + "\" for " + option
+                    + "; use an IP address or host name of this machine");
         }
     }
 
@@ -67,7 +66,7 @@ final class Options {
                 Network.parse(text);
             } catch (IllegalArgumentException e) {
                 throw StartFailure.wrong(
-                        "--trusted-proxies " + text + " is no network. Give addresses such as 10.0.0.7 or 10.0.0.0/8.");
+                        "invalid network \"" + text + "\" for --trusted-proxies (examples: 10.0.0.7, 10.0.0.0/8)");
             }
         }
         return texts;
@@ -76,8 +75,8 @@ final class Options {
     static List<String> hosts(List<String> texts) {
         for (String text : texts) {
             if (!HOST.matcher(text).matches())
-                throw StartFailure.wrong("--allowed-hosts " + text
-                        + " is no host name. Give names or addresses without a port, such as tracker.example.");
+                throw StartFailure.wrong("invalid host \"" + text
+                        + "\" for --allowed-hosts (use a name or address without a port, such as tracker.example)");
         }
         return texts;
     }
@@ -87,8 +86,8 @@ final class Options {
         for (String text : texts) {
             String[] parts = text.split("=", 2);
             if (!Limits.names().contains(parts[0]))
-                throw StartFailure.wrong("--limits " + text + ": there is no limit '" + parts[0] + "'. There are: "
-                        + String.join(", ", Limits.names()) + ".");
+                throw StartFailure.wrong(
+                        "unknown limit \"" + parts[0] + "\" (available: " + String.join(", ", Limits.names()) + ")");
             limits.put(parts[0], limit(text, parts.length == 1 ? "" : parts[1]));
         }
         return limits;
@@ -101,31 +100,12 @@ final class Options {
         } catch (NumberFormatException e) {
             // Refused below.
         }
-        throw StartFailure.wrong("--limits " + text + " says no number that a limit can be: give NAME=N, with 1 to "
-                + Limits.HIGHEST + ".");
-    }
-
-    static String mongoUri(String text) {
-        try {
-            new ConnectionString(text);
-            return text;
-        } catch (IllegalArgumentException e) {
-            throw StartFailure.wrong("--mongodb is no MongoDB URI: " + e.getMessage()
-                    + ". It looks like mongodb://USER:PASSWORD@HOST:27017/fileswarm");
-        }
-    }
-
-    /**
-     * The one that the URI names, or the tracker's usual one. That is not written into the URI: the user would be looked for
-     * there, too.
-     */
-    static String database(String mongoUri) {
-        String named = new ConnectionString(mongoUri).getDatabase();
-        return named == null ? DATABASE : named;
+        throw StartFailure.wrong(
+                "invalid limit \"" + text + "\" (use NAME=N, with N from 1 to " + Limits.HIGHEST + ")");
     }
 
     static Path readable(String option, Path file) {
         if (Files.isReadable(file) && Files.isRegularFile(file)) return file;
-        throw StartFailure.wrong(option + " " + file + " is no file that can be read.");
+        throw StartFailure.wrong("cannot read " + option + " " + file + "; check the path and its permissions");
     }
 }

@@ -156,8 +156,7 @@ class SecurityConfiguration {
     private static void requireOneAtMost(HttpServletRequest request) {
         if (Collections.list(request.getHeaders(HttpHeaders.AUTHORIZATION)).size() <= 1) return;
         ProblemException several = new ProblemException(
-                ErrorCode.MALFORMED_REQUEST,
-                "There is more than one Authorization header. Send the one that is meant.");
+                ErrorCode.MALFORMED_REQUEST, "The request has more than one Authorization header. Send only one.");
         throw new InvalidBearerTokenException(several.getMessage(), several);
     }
 

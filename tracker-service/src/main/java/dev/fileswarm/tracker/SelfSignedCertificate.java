@@ -43,7 +43,7 @@ record SelfSignedCertificate(String certificatePem, String privateKeyPem) {
             return new SelfSignedCertificate(
                     pem(certificate(keys)), pem(new JcaPKCS8Generator(keys.getPrivate(), null).generate()));
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-            throw new IllegalStateException("No certificate could be made", e);
+            throw new IllegalStateException("Cannot create a self-signed certificate", e);
         }
     }
 

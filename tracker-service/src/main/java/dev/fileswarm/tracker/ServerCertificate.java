@@ -53,7 +53,7 @@ record ServerCertificate(Path certificate, Path privateKey, byte[] fingerprint) 
             return MessageDigest.getInstance("SHA-256")
                     .digest(first.getPublicKey().getEncoded());
         } catch (GeneralSecurityException | IOException e) {
-            throw StartFailure.failed(certificate + " is no PEM certificate that can be read: " + e.getMessage());
+            throw StartFailure.failed("cannot read " + certificate + " as a PEM certificate: " + e.getMessage());
         }
     }
 }

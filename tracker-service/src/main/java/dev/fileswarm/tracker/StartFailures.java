@@ -1,12 +1,19 @@
 package dev.fileswarm.tracker;
 
 import com.mongodb.MongoException;
-import com.mongodb.MongoSecurityException;
 import dev.fileswarm.tracker.embedded.EmbeddedStoreException;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.core.NestedExceptionUtils;
 
-/** Finds, in what went wrong at the start, the one thing that a person can do something about. */
+/** Turns an exception during start-up into a one-line message that the operator can act on. */
+@NullMarked
 final class StartFailures {
     private StartFailures() {}
 
@@ -20,38 +27,40 @@ final class StartFailures {
                     return portInUse(port.getPort());
                 }
                 case EmbeddedStoreException store -> {
-                    return StartFailure.failed(store.getMessage());
-                }
-                case MongoSecurityException ignored -> {
-                    return StartFailure.failed(
-                            "The store refused the login. Check user, password and authSource in" + " --mongodb.");
+                    return StartFailure.failed(firstLine(store));
                 }
                 case MongoException store -> {
-                    return StartFailure.failed("The store does not answer: " + firstLine(store)
-                            + " Check --mongodb, and that the server is running.");
+                    return StartFailure.failed("cannot set up the database: " + firstLine(store));
                 }
                 default -> {}
             }
         }
-        LoggerFactory.getLogger(StartFailures.class).debug("The start failed", failure);
-        return StartFailure.failed("The tracker could not start: " + deepest(failure)
-                + " (set LOGGING_LEVEL_DEV_FILESWARM=debug for the details)");
+        LoggerFactory.getLogger(StartFailures.class).debug("Start-up failed", failure);
+        Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
+        return StartFailure.failed(
+                "cannot start the tracker: " + root.getClass().getSimpleName() + ": " + firstLine(root)
+                        + " (set LOGGING_LEVEL_DEV_FILESWARM=debug for details)");
     }
 
     static StartFailure portInUse(int port) {
-        return StartFailure.failed("Port " + port
-                + " is in use. Is another tracker running? Choose another port with --port or --management-port.");
+        return StartFailure.failed("port " + port
+                + " is already in use; stop the other program, or choose another --port or --management-port");
     }
 
-    private static String firstLine(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        int end = message.indexOf(". Client view");
-        return (end < 0 ? message.lines().findFirst().orElse("") : message.substring(0, end)) + ".";
+    /** Returns why a file operation failed, without the path. */
+    static String reason(IOException failure) {
+        return switch (failure) {
+            case NoSuchFileException _ -> "no such file or folder";
+            case AccessDeniedException _ -> "permission denied";
+            case CharacterCodingException _ -> "not UTF-8 text";
+            case FileSystemException other when other.getReason() != null -> other.getReason();
+            default -> firstLine(failure);
+        };
     }
 
-    private static String deepest(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null) cause = cause.getCause();
-        return cause.getClass().getSimpleName() + ": " + firstLine(cause);
+    /** Returns the first line of the message, without the dump that the MongoDB driver appends. */
+    static String firstLine(Throwable failure) {
+        return String.valueOf(failure.getMessage())
+                .replaceFirst("(?s)(\\R|\\. Client view|\\. The full response).*", "");
     }
 }

@@ -6,30 +6,31 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "store",
-        description = "Runs the tracker's embedded store as a process of its own, for several trackers on one host.",
+        description = "Run the embedded store as a separate process, so that several trackers on this machine"
+                + " can share it.",
         footer = {
             "",
             "Examples:",
             "  fileswarm store",
             "  fileswarm tracker --mongodb mongodb://127.0.0.1:27017",
-            "  fileswarm tracker --mongodb mongodb://127.0.0.1:27017 --port 8430 --management-port 8431 --data DIR"
+            "  fileswarm tracker --mongodb mongodb://127.0.0.1:27017 \\",
+            "      --port 8430 --management-port 8431 --data DIR"
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        usageHelpWidth = 100)
+        usageHelpWidth = 80)
 final class StoreCommand implements Runnable {
     @CommandLine.Option(
             names = "--port",
             paramLabel = "N",
             defaultValue = "27017",
-            description = "Port on loopback, 1024 to 65535, or 0 for a free one (default: ${DEFAULT-VALUE}).")
+            description = "Loopback port to listen on; 0 picks a free one (default: ${DEFAULT-VALUE}).")
     private String port;
 
     @CommandLine.Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Where the data is kept (default: where a tracker without --mongodb keeps it, in"
-                    + " ~/.fileswarm/tracker/store, or tracker/store in FILESWARM_HOME).")
+            description = "Data folder (default: ~/.fileswarm/tracker/store, or $FILESWARM_HOME/tracker/store).")
     private Path data;
 
     @Override

@@ -2,128 +2,166 @@ package dev.fileswarm.tracker;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "tracker",
         description = {
-            "Runs a tracker. On loopback it is open to everybody on this machine and speaks HTTP. Bound to anything"
-                    + " else it speaks HTTPS, is closed to whoever lacks its join link, and prints that link."
+            "Run a tracker, which peers use to find each other.",
+            "",
+            "By default it serves only this machine, over HTTP. On any other address it uses HTTPS"
+                    + " and prints a join link, which peers need in order to register.",
+            ""
         },
         footer = {
             "",
             "Examples:",
-            "  fileswarm tracker                            for this machine alone",
-            "  fileswarm tracker --bind 0.0.0.0             for everybody with the join link that it prints",
+            "  fileswarm tracker                  # serve this machine only",
+            "  fileswarm tracker --bind 0.0.0.0   # serve the network",
+            "  fileswarm tracker --bind 0.0.0.0 --advertise files.example",
             "  fileswarm tracker --bind 0.0.0.0 --port 9000 --data /srv/tracker",
-            "  fileswarm tracker --mongodb 'mongodb://db1,db2,db3/fileswarm?replicaSet=rs0'"
+            "  fileswarm tracker --mongodb-file /etc/fileswarm/mongodb-uri",
+            "",
+            "Environment:",
+            "  FILESWARM_MONGODB_URI   MongoDB URI, used if no option gives one"
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        usageHelpWidth = 100,
+        usageHelpWidth = 80,
+        abbreviateSynopsis = true,
         versionProvider = Version.class)
 final class TrackerCommand implements Runnable {
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec;
+
     @CommandLine.Option(
             names = "--port",
             paramLabel = "N",
             defaultValue = "8420",
-            description = "1024 to 65535, or 0 for a free one (default: ${DEFAULT-VALUE}).")
+            description = "Port to listen on, from 1024 to 65535; 0 picks a free one (default: ${DEFAULT-VALUE}).")
     private String port;
 
     @CommandLine.Option(
             names = "--bind",
             paramLabel = "ADDR",
             defaultValue = "127.0.0.1",
-            description = "An address of this machine; 0.0.0.0 or :: for all (default: ${DEFAULT-VALUE}).")
+            description = "Address to listen on; 0.0.0.0 or :: for all (default: ${DEFAULT-VALUE}).")
     private String bind;
+
+    @CommandLine.Option(
+            names = "--advertise",
+            paramLabel = "ADDR",
+            description = "Host, HOST:PORT or URL to put in the join link (default: this machine's addresses).")
+    private String advertise;
 
     @CommandLine.Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Where the embedded store, the certificate and the operator's token are kept (default:"
-                    + " ~/.fileswarm/tracker, or tracker in FILESWARM_HOME).")
+            description = "Folder for the embedded store, certificate and operator token (default:"
+                    + " ~/.fileswarm/tracker, or $FILESWARM_HOME/tracker).")
     private Path data;
 
     @CommandLine.Option(
             names = "--mongodb",
             paramLabel = "URI",
-            description = "Keep everything in this MongoDB (or FerretDB) instead of the embedded store.")
+            description = "Use MongoDB or FerretDB instead of the embedded store. If the URI has a password, use"
+                    + " --mongodb-file.")
     private String mongodb;
 
     @CommandLine.Option(
+            names = "--mongodb-file",
+            paramLabel = "FILE",
+            description = "Read the MongoDB URI from a file.")
+    private Path mongodbFile;
+
+    @CommandLine.Option(
             names = "--open",
-            description = "Let anybody who can reach the tracker read and register, without a join secret.")
+            description = "Let anyone who can connect read and register without a join link.")
     private boolean open;
 
     @CommandLine.Option(
             names = "--insecure-http",
-            description = "Speak HTTP even where others can listen: tokens and file names are readable on the way.")
+            description = "Use plain HTTP on any address. Tokens and file names are sent unencrypted.")
     private boolean insecureHttp;
 
     @CommandLine.Option(names = "--certificate", paramLabel = "FILE", description = "PEM certificate chain for HTTPS.")
     private Path certificate;
 
-    @CommandLine.Option(names = "--private-key", paramLabel = "FILE", description = "Its private key, PEM.")
+    @CommandLine.Option(
+            names = "--private-key",
+            paramLabel = "FILE",
+            description = "PEM private key for --certificate.")
     private Path privateKey;
 
     @CommandLine.Option(
             names = "--trusted-proxies",
             paramLabel = "CIDR",
             split = ",",
-            description = "Networks whose X-Forwarded-For counts, separated by commas.")
+            description = "Trust X-Forwarded-For from these networks (comma-separated).")
     private List<String> trustedProxies = List.of();
 
     @CommandLine.Option(
             names = "--allowed-hosts",
             paramLabel = "NAME",
             split = ",",
-            description = "Answer requests for these host names and for localhost only, separated by commas. An open"
-                    + " tracker on loopback answers for localhost alone without it.")
+            description = "Accept only these host names and localhost (comma-separated). An open tracker on"
+                    + " loopback accepts only localhost by default.")
     private List<String> allowedHosts = List.of();
 
     @CommandLine.Option(
             names = "--limits",
             paramLabel = "NAME=N",
             split = ",",
-            description = "Other limits than the usual ones, by the minute or as a quota: requests-per-address,"
-                    + " body-bytes-per-address, sign-ins-per-address, sign-ins-per-name,"
-                    + " messages-per-sender, broadcasts-per-sender, offers-per-peer, holdings-per-peer,"
-                    + " publishes-per-peer, artifacts-per-peer, versions-per-peer, connections-per-address.")
+            description = "Override per-minute rate limits and quotas (comma-separated): requests-per-address,"
+                    + " body-bytes-per-address, sign-ins-per-address, sign-ins-per-name, messages-per-sender,"
+                    + " broadcasts-per-sender, offers-per-peer, holdings-per-peer, publishes-per-peer,"
+                    + " artifacts-per-peer, versions-per-peer, connections-per-address.")
     private List<String> limits = List.of();
 
     @CommandLine.Option(
             names = "--management-port",
             paramLabel = "N",
             defaultValue = "8421",
-            description = "Health and metrics, on loopback; 0 for a free port (default: ${DEFAULT-VALUE}).")
+            description = "Port for health checks and metrics; 0 picks a free one (default: ${DEFAULT-VALUE}).")
     private String managementPort;
 
     @CommandLine.Option(
             names = "--management-bind",
             paramLabel = "ADDR",
             defaultValue = "127.0.0.1",
-            description = "Where health and metrics are answered, to anybody who asks (default: ${DEFAULT-VALUE}).")
+            description = "Address for health checks and metrics, which need no token (default: ${DEFAULT-VALUE}).")
     private String managementBind;
 
     @Override
     public void run() {
-        TrackerProcess.run(options());
+        TrackerOptions options = options(System.getenv());
+        if (options.mongoUri() != null && options.mongoUri().exposesPassword()) warnOfPassword();
+        TrackerProcess.run(options);
     }
 
-    TrackerOptions options() {
+    private void warnOfPassword() {
+        spec.commandLine()
+                .getErr()
+                .println("fileswarm: warning: other users can see the password in --mongodb; use "
+                        + MongoUri.FILE_OPTION + " or " + MongoUri.VARIABLE + " instead");
+    }
+
+    TrackerOptions options(Map<String, String> environment) {
         return new TrackerOptions(
-                Options.bindAddress(bind),
+                Options.bindAddress("--bind", bind),
                 Options.port("--port", port),
-                Options.bindAddress(managementBind),
+                Options.bindAddress("--management-bind", managementBind),
                 Options.port("--management-port", managementPort),
                 data == null ? Options.usualData() : data.toAbsolutePath(),
-                mongodb == null ? null : Options.mongoUri(mongodb),
+                MongoUri.resolve(mongodb, mongodbFile, environment).orElse(null),
                 open,
                 insecureHttp,
                 certificate == null ? null : Options.readable("--certificate", certificate),
                 privateKey == null ? null : Options.readable("--private-key", privateKey),
                 Options.networks(trustedProxies),
                 Options.hosts(allowedHosts),
-                Options.limits(limits));
+                Options.limits(limits),
+                advertise == null ? null : AdvertisedAddress.parse(advertise));
     }
 }

@@ -6,7 +6,7 @@ import picocli.CommandLine;
 /** The executable: {@code tracker} and {@code store}. */
 @CommandLine.Command(
         name = "fileswarm",
-        description = "The tracker of Fileswarm: knows who has what and who is here.",
+        description = "Run a Fileswarm tracker or its store.",
         subcommands = {TrackerCommand.class, StoreCommand.class},
         synopsisSubcommandLabel = "tracker|store",
         mixinStandardHelpOptions = true,
@@ -27,7 +27,7 @@ public final class TrackerMain implements Runnable {
 
     @Override
     public void run() {
-        throw StartFailure.wrong("Say 'tracker' or 'store'; '--help' tells more.");
+        throw StartFailure.wrong("missing command; use \"tracker\" or \"store\"");
     }
 
     private static int refuse(CommandLine.ParameterException refused, String[] arguments) {

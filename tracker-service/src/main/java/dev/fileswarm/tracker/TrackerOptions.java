@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param mongoUri null for the embedded store
  * @param certificate null for one of the tracker's own making
  * @param privateKey null likewise
+ * @param advertised null to use this machine's own addresses
  */
 record TrackerOptions(
         InetAddress bind,
@@ -19,21 +20,22 @@ record TrackerOptions(
         InetAddress managementBind,
         int managementPort,
         Path data,
-        String mongoUri,
+        MongoUri mongoUri,
         boolean saidOpen,
         boolean saidInsecureHttp,
         Path certificate,
         Path privateKey,
         List<String> trustedProxies,
         List<String> allowedHosts,
-        Map<String, Long> limits) {
+        Map<String, Long> limits,
+        AdvertisedAddress advertised) {
     TrackerOptions {
         if ((certificate == null) != (privateKey == null))
-            throw StartFailure.wrong("--certificate and --private-key belong together: give both or neither.");
+            throw StartFailure.wrong("--certificate and --private-key must be used together");
         if (certificate != null && saidInsecureHttp)
-            throw StartFailure.wrong("--insecure-http and --certificate contradict each other: choose one.");
+            throw StartFailure.wrong("--insecure-http and --certificate cannot be used together");
         if (port != 0 && port == managementPort)
-            throw StartFailure.wrong("--port and --management-port are both " + port + ": choose two.");
+            throw StartFailure.wrong("--port and --management-port are both " + port + "; use different ports");
         trustedProxies = List.copyOf(trustedProxies);
         allowedHosts = List.copyOf(allowedHosts);
         limits = Map.copyOf(limits);

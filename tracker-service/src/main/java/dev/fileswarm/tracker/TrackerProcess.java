@@ -33,6 +33,7 @@ final class TrackerProcess implements AutoCloseable {
         this.data = DataFolder.open(options.data());
         this.certificate = options.isHttps() ? certificate(options, data) : null;
         this.operator = OperatorToken.in(data);
+        if (options.mongoUri() != null) MongoPreflight.check(options.mongoUri());
         this.store = options.mongoUri() == null ? EmbeddedStore.open(data.store()) : null;
     }
 
@@ -45,7 +46,7 @@ final class TrackerProcess implements AutoCloseable {
             Runtime.getRuntime().addShutdownHook(new Thread(tracker::close, "tracker-shutdown"));
             ready = tracker.start();
         }
-        ready.print(System.out);
+        ready.print(System.out, System.err, Terminal.isStandardOutput());
         tracker.awaitEnd();
     }
 
@@ -82,7 +83,8 @@ final class TrackerProcess implements AutoCloseable {
                 operator,
                 ((WebServerApplicationContext) started).getWebServer().getPort(),
                 started.getEnvironment().getRequiredProperty("local.management.port", Integer.class),
-                started.getBean(Cluster.class).joinSecret());
+                started.getBean(Cluster.class).joinSecret(),
+                HostAddresses.plausible());
     }
 
     @Override
@@ -104,9 +106,9 @@ final class TrackerProcess implements AutoCloseable {
         properties.put("fileswarm.access.trusted-proxies", String.join(",", options.trustedProxies()));
         properties.put("fileswarm.access.allowed-hosts", String.join(",", options.hosts()));
         properties.put("fileswarm.access.management-hosts", String.join(",", options.managementHosts()));
-        String mongoUri = store == null ? options.mongoUri() : store.connectionString();
-        properties.put("spring.mongodb.uri", mongoUri);
-        properties.put("spring.mongodb.database", Options.database(mongoUri));
+        properties.put("spring.mongodb.uri", store == null ? options.mongoUri().text() : store.connectionString());
+        properties.put(
+                "spring.mongodb.database", store == null ? options.mongoUri().database() : Options.DATABASE);
         options.limits().forEach((limit, most) -> properties.put("fileswarm.limits." + limit, most));
         if (certificate != null) {
             properties.put("server.ssl.enabled", true);

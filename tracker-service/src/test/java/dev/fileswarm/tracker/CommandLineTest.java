@@ -2,7 +2,6 @@ package dev.fileswarm.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.mongodb.ConnectionString;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,35 +27,40 @@ class CommandLineTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            quoteCharacter = '"',
             value = {
-                "tracker --port 80                              | --port 80 is no port",
-                "tracker --port 65536                           | --port 65536 is no port",
-                "tracker --port ten                             | --port ten is no port",
-                "tracker --management-port -1                   | --management-port -1 is no port",
-                "tracker --port 9000 --management-port 9000     | choose two",
-                "tracker --bind 203.0.113.77                    | no address of this machine",
-                "tracker --bind not.an.address.invalid          | is no address",
-                "tracker --trusted-proxies 10.0/8               | --trusted-proxies 10.0/8 is no network",
-                "tracker --allowed-hosts http://a               | --allowed-hosts http://a is no host name",
-                "tracker --allowed-hosts a:8420                 | --allowed-hosts a:8420 is no host name",
-                "tracker --limits sign-ins=5                    | there is no limit 'sign-ins'. There are: requests",
-                "tracker --limits offers-per-peer=0             | --limits offers-per-peer=0 says no number that a limit can be",
+                "tracker --port 80                              | invalid port \"80\" for --port",
+                "tracker --port 65536                           | invalid port \"65536\"",
+                "tracker --port ten                             | invalid port \"ten\"",
+                "tracker --management-port -1                   | invalid port \"-1\" for --management-port",
+                "tracker --port 9000 --management-port 9000     | use different ports",
+                "tracker --bind 203.0.113.77                    | --bind 203.0.113.77 is not an address of this machine",
+                "tracker --management-bind 203.0.113.77         | --management-bind 203.0.113.77 is not an address",
+                "tracker --advertise 0.0.0.0                    | invalid address \"0.0.0.0\" for --advertise",
+                "tracker --advertise a:70000                    | invalid address",
+                "tracker --advertise https://a/path             | invalid address",
+                "tracker --bind not.an.address.invalid          | cannot resolve \"not.an.address.invalid\" for --bind",
+                "tracker --trusted-proxies 10.0/8               | invalid network \"10.0/8\"",
+                "tracker --allowed-hosts http://a               | invalid host \"http://a\"",
+                "tracker --allowed-hosts a:8420                 | invalid host \"a:8420\"",
+                "tracker --limits sign-ins=5                    | unknown limit \"sign-ins\" (available: requests",
+                "tracker --limits offers-per-peer=0             | invalid limit \"offers-per-peer=0\"",
                 "tracker --limits body-bytes-per-address=90000000000 | 1 to 60000000000",
-                "tracker --limits offers-per-peer=x             | --limits offers-per-peer=x says no number",
-                "tracker --limits offers-per-peer               | give NAME=N",
-                "tracker --mongodb http://localhost             | --mongodb is no MongoDB URI",
-                "tracker --certificate /nowhere/c --private-key /nowhere/k | --certificate /nowhere/c is no file",
-                "tracker --frobnicate                           | --frobnicate is no option. There are: --port, --bind, --data,",
-                "tracker --port                                 | --port needs a value: --port N. Try: fileswarm tracker --help",
-                "tracker --port --open                          | --port needs a value",
-                "tracker --port 9000 --port 9001                | --port is given twice, and only one can count",
+                "tracker --limits offers-per-peer=x             | invalid limit \"offers-per-peer=x\"",
+                "tracker --limits offers-per-peer               | use NAME=N",
+                "tracker --mongodb http://localhost             | invalid MongoDB URI in --mongodb",
+                "tracker --mongodb-file /nowhere/uri            | cannot read --mongodb-file /nowhere/uri: no such file",
+                "tracker --mongodb mongodb://a --mongodb-file f | cannot be used together",
+                "tracker --certificate /nowhere/c --private-key /nowhere/k | cannot read --certificate /nowhere/c",
+                "tracker --frobnicate                           | unknown option \"--frobnicate\"; see \"fileswarm tracker --help\"",
+                "tracker --port                                 | option --port requires a value; see \"fileswarm tracker --help\"",
+                "tracker --port --open                          | --port requires a value",
+                "tracker --port 9000 --port 9001                | --port can be used only once",
                 "tracker --open=maybe                           | --open takes no value",
-                "tracker extra                                  | 'extra' has no use here",
-                "store --port 99                                | --port 99 is no port",
-                "store --prot                                   | --prot is no option. There are: --port, --data, --help",
-                "dance                                          | 'dance' is no command here: say 'tracker' or 'store'",
-                "--dance                                        | --dance is no option",
+                "tracker extra                                  | unexpected argument \"extra\"",
+                "store --port 99                                | invalid port \"99\"",
+                "store --prot                                   | unknown option \"--prot\"; did you mean \"--port\"?",
+                "dance                                          | unknown command \"dance\"; use \"tracker\" or \"store\"",
+                "--dance                                        | unknown option \"--dance\"",
             })
     void a_command_line_that_cannot_be_is_refused_in_one_line_with_status_2(String line, String expected) {
         Refusal refusal = run(line.split(" "));
@@ -68,16 +72,16 @@ class CommandLineTest {
     void no_command_at_all_is_told_which_there_are() {
         Refusal refusal = run();
         assertThat(refusal.status()).isEqualTo(2);
-        assertThat(refusal.text()).contains("'tracker' or 'store'").hasLineCount(1);
+        assertThat(refusal.text()).contains("\"tracker\" or \"store\"").hasLineCount(1);
     }
 
     @Test
     void a_certificate_needs_its_key_and_excludes_plain_http() throws IOException {
         Path file = Files.writeString(folder.resolve("c.pem"), "x");
-        assertThat(run("tracker", "--certificate", file.toString()).text()).contains("belong together");
+        assertThat(run("tracker", "--certificate", file.toString()).text()).contains("must be used together");
         assertThat(run("tracker", "--certificate", file.toString(), "--private-key", file.toString(), "--insecure-http")
                         .text())
-                .contains("contradict");
+                .contains("cannot be used together");
         Refusal notPem = run(
                 "tracker",
                 "--port",
@@ -91,7 +95,7 @@ class CommandLineTest {
                 "--private-key",
                 file.toString());
         assertThat(notPem.status()).isEqualTo(1);
-        assertThat(notPem.text()).contains("no PEM certificate").hasLineCount(1);
+        assertThat(notPem.text()).contains("as a PEM certificate").hasLineCount(1);
     }
 
     @Test
@@ -100,7 +104,9 @@ class CommandLineTest {
             String port = String.valueOf(taken.getLocalPort());
             Refusal refusal = run("tracker", "--port", port, "--data", folder.toString());
             assertThat(refusal.status()).isEqualTo(1);
-            assertThat(refusal.text()).contains("Port " + port + " is in use").hasLineCount(1);
+            assertThat(refusal.text())
+                    .contains("port " + port + " is already in use")
+                    .hasLineCount(1);
         }
     }
 
@@ -126,7 +132,9 @@ class CommandLineTest {
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString(permissions));
         Refusal refusal = run("tracker", "--port", "0", "--management-port", "0", "--data", open.toString());
         assertThat(refusal.status()).isEqualTo(1);
-        assertThat(refusal.text()).contains("Others can write", "chmod 700").hasLineCount(1);
+        assertThat(refusal.text())
+                .contains("other users can write", "chmod 700")
+                .hasLineCount(1);
         assertThat(open).isEmptyDirectory();
     }
 
@@ -146,7 +154,9 @@ class CommandLineTest {
                     "mongodb://127.0.0.1:" + port.number() + "/?serverSelectionTimeoutMS=200");
         }
         assertThat(refusal.status()).isEqualTo(1);
-        assertThat(refusal.text()).contains("does not answer", "--mongodb").hasLineCount(1);
+        assertThat(refusal.text())
+                .contains("is unreachable (Connection refused)", "--mongodb")
+                .hasLineCount(1);
     }
 
     @Test
@@ -155,14 +165,6 @@ class CommandLineTest {
         int status = TrackerMain.commandLine().setOut(new PrintWriter(out)).execute("tracker", "--help");
         assertThat(status).isZero();
         assertThat(out.toString()).contains("--insecure-http", "--trusted-proxies", "Examples:\n  fileswarm tracker ");
-    }
-
-    @Test
-    void a_mongodb_uri_without_a_database_means_the_usual_one_and_leaves_the_user_where_he_is() {
-        assertThat(Options.database("mongodb://a,b/?replicaSet=r")).isEqualTo("fileswarm");
-        assertThat(Options.database("mongodb://a/mine?x=1")).isEqualTo("mine");
-        String uri = Options.mongoUri("mongodb://root:secret@a:1");
-        assertThat(new ConnectionString(uri).getCredential().getSource()).isEqualTo("admin");
     }
 
     private static Refusal run(String... arguments) {

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.connection.ConnectionPoolSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,8 +39,29 @@ class ComposeFileTest {
             // Published on loopback, it is as open to pages in a browser there as a tracker on loopback.
             assertThat(parsed.matchedOptionValue("--allowed-hosts", List.<String>of()))
                     .containsExactly("balancer", "${FILESWARM_HOSTS:-localhost}");
-            assertThat(parsed.hasMatchedOption("--mongodb")).isTrue();
+            // The URI may contain a password, which every account on the host could read in a command line.
+            assertThat(parsed.hasMatchedOption(MongoUri.OPTION)).isFalse();
+            assertThat(map(SERVICES.get(name).get("environment"))).containsKey(MongoUri.VARIABLE);
         }
+    }
+
+    @Test
+    void mongodb_is_pinned_to_the_tested_release_series() {
+        String tested = matches("\nversion=(\\S+)", text(".ci/mongodb")).getFirst();
+
+        assertThat(SERVICES.get("mongodb-one"))
+                .containsEntry("image", "${FILESWARM_MONGODB_IMAGE:-mongo:" + tested + "}");
+    }
+
+    /** HAProxy starts a thread per host CPU by default, and MongoDB one per connection. */
+    @Test
+    void process_limits_leave_room_for_all_threads() {
+        int balancerThreads = Integer.parseInt(
+                matches("\n +nbthread (\\d+)", text("docker/haproxy.cfg")).getFirst());
+        int pooledConnections = 2 * ConnectionPoolSettings.builder().build().getMaxSize();
+
+        assertThat((int) SERVICES.get("balancer").get("pids_limit")).isGreaterThan(2 * balancerThreads);
+        assertThat((int) SERVICES.get("mongodb-one").get("pids_limit")).isGreaterThan(2 * pooledConnections);
     }
 
     @Test

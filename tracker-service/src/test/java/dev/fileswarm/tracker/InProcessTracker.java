@@ -3,6 +3,7 @@ package dev.fileswarm.tracker;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 
 /**
@@ -21,12 +22,12 @@ final class InProcessTracker implements AutoCloseable {
     static InProcessTracker start(Path data, String... options) {
         String[] arguments = RunningTracker.arguments(data, options).toArray(String[]::new);
         TrackerCommand command = CommandLine.populateCommand(new TrackerCommand(), arguments);
-        return new InProcessTracker(new TrackerProcess(command.options()));
+        return new InProcessTracker(new TrackerProcess(command.options(Map.of())));
     }
 
     /** What the command prints when the tracker is ready. */
     List<String> lines() {
-        return announcement.lines();
+        return announcement.lines(false);
     }
 
     Api api() {

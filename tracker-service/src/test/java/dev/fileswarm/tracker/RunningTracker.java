@@ -32,6 +32,7 @@ public final class RunningTracker implements AutoCloseable {
         command.add("tracker");
         command.addAll(arguments(data, options));
         ProcessBuilder process = new ProcessBuilder(command);
+        process.environment().remove(MongoUri.VARIABLE);
         process.environment().put("FILESWARM_NO_BUILD", "1");
         process.environment().put("FILESWARM_JAVA_OPTS", FIRST_COMPILER_ONLY);
         return process;

@@ -29,7 +29,8 @@ class TrackerOptionsTest {
                 certificate,
                 proxies,
                 hosts,
-                Map.of());
+                Map.of(),
+                null);
     }
 
     @Test

@@ -1,0 +1,92 @@
+package dev.fileswarm.tracker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MongoUriTest {
+    private static final String WITH_PASSWORD = "mongodb://ann:s3cret@db/files";
+    private static final Map<String, String> ENVIRONMENT = Map.of(MongoUri.VARIABLE, WITH_PASSWORD);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void options_take_precedence_over_the_environment() throws IOException {
+        Path file = Files.writeString(folder.resolve("uri"), "\uFEFFmongodb://from-file\r\n");
+
+        assertThat(MongoUri.resolve(null, null, ENVIRONMENT).map(MongoUri::text))
+                .contains(WITH_PASSWORD);
+        assertThat(MongoUri.resolve(null, file, ENVIRONMENT).map(MongoUri::text))
+                .contains("mongodb://from-file");
+        assertThat(MongoUri.resolve("mongodb://a", null, ENVIRONMENT).map(MongoUri::text))
+                .contains("mongodb://a");
+    }
+
+    @Test
+    void an_unset_or_empty_variable_selects_the_embedded_store() {
+        assertThat(MongoUri.resolve(null, null, Map.of())).isEmpty();
+        assertThat(MongoUri.resolve(null, null, Map.of(MongoUri.VARIABLE, ""))).isEmpty();
+    }
+
+    @Test
+    void an_empty_file_is_an_error() throws IOException {
+        Path file = Files.createFile(folder.resolve("uri"));
+
+        assertThatThrownBy(() -> MongoUri.resolve(null, file, Map.of()))
+                .hasMessageContaining("invalid MongoDB URI in --mongodb-file");
+    }
+
+    @Test
+    void only_a_password_on_the_command_line_is_exposed() {
+        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.OPTION).exposesPassword())
+                .isTrue();
+        assertThat(new MongoUri("mongodb://db", MongoUri.OPTION).exposesPassword())
+                .isFalse();
+        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.VARIABLE).exposesPassword())
+                .isFalse();
+    }
+
+    @Test
+    void the_database_defaults_to_fileswarm() {
+        assertThat(new MongoUri("mongodb://a,b/?replicaSet=r", MongoUri.OPTION).database())
+                .isEqualTo("fileswarm");
+        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.OPTION).database()).isEqualTo("files");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mongodb://ann:s3cret/x@db/files, percent-encode",
+        "mongodb://ann:s3cret@x@db/files, percent-encode",
+        "mongodb://ann:s3cret%zz@db/files, percent-encode",
+        "mongodb://ann:s3cret@db:port/files, port",
+        "mongo://ann:s3cret@db/files, mongodb+srv://"
+    })
+    void a_syntax_error_is_explained_without_the_password(String uri, String reason) {
+        assertThatThrownBy(() -> MongoUri.resolve(uri, null, Map.of()))
+                .hasMessageContaining(reason)
+                .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
+    void the_tracker_command_reads_the_variable() throws Exception {
+        ProcessBuilder tracker = RunningTracker.process(folder).redirectErrorStream(true);
+        tracker.environment().put(MongoUri.VARIABLE, "db.example");
+
+        Process process = tracker.start();
+        try {
+            assertThat(process.inputReader().readLine()).contains("invalid MongoDB URI in FILESWARM_MONGODB_URI");
+            assertThat(process.waitFor()).isEqualTo(StartFailure.WRONG_COMMAND_LINE);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
