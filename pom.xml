@@ -43,6 +43,7 @@
         <h2-mvstore.version>2.4.240</h2-mvstore.version>
         <directory-watcher.version>0.19.1</directory-watcher.version>
         <commons-compress.version>1.28.0</commons-compress.version>
+        <zstd-jni.version>1.5.7-28</zstd-jni.version>
         <archunit.version>1.5.0</archunit.version>
         <commonmark.version>0.29.0</commonmark.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -180,6 +181,11 @@
                 <groupId>org.apache.commons</groupId>
                 <artifactId>commons-compress</artifactId>
                 <version>${commons-compress.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.luben</groupId>
+                <artifactId>zstd-jni</artifactId>
+                <version>${zstd-jni.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.wire.AcceptCompression;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.Follow;
 import dev.fileswarm.agent.wire.Frame;
@@ -64,6 +65,9 @@ public sealed interface Action {
 
     /** The other side's lane of this number is over. */
     record EndLane(int number) implements Action {}
+
+    /** The other side can read compressed blocks. */
+    record TakeCompression(AcceptCompression accepted) implements Action {}
 
     /** Serve this request no further: the other side withdrew it. */
     record StopServing(int request) implements Action {}

@@ -3,10 +3,12 @@ package dev.fileswarm.agent.session;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.wire.AcceptCompression;
 import dev.fileswarm.agent.wire.Blocks;
 import dev.fileswarm.agent.wire.Busy;
 import dev.fileswarm.agent.wire.Cancel;
 import dev.fileswarm.agent.wire.CloseReason;
+import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.Follow;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.Goodbye;
@@ -287,6 +289,9 @@ public final class Session {
             case LaneOffer offer -> List.of(new Action.TakeLaneOffer(offer));
             case LaneEnd end -> List.of(new Action.EndLane(end.number()));
             case Blocks blocks -> optional(ownRequests.take(blocks));
+            case CompressedBlocks _ ->
+                throw new IllegalArgumentException("blocks are inflated before the session takes them");
+            case AcceptCompression accepted -> List.of(new Action.TakeCompression(accepted));
             case Hashes hashes -> optional(ownRequests.take(hashes));
             case Cancel cancel ->
                 theirRequests.end(cancel.request()) ? List.of(new Action.StopServing(cancel.request())) : List.of();

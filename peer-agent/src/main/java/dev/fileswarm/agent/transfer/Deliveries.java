@@ -17,6 +17,11 @@ final class Deliveries {
 
     /** @param onLane whether it came over datagrams */
     void deliver(List<Action> actions, boolean onLane) {
+        deliver(actions, onLane, 0);
+    }
+
+    /** Delivers what a frame has brought whose blocks were this many bytes shorter on the wire. */
+    void deliver(List<Action> actions, boolean onLane, int savedBytes) {
         for (Action action : actions) {
             switch (action) {
                 case Action.Opened opened -> connection.opened(opened.theirs());
@@ -29,6 +34,7 @@ final class Deliveries {
                 case Action.ServeBlocks asked -> owner.asked(connection, asked.request());
                 case Action.GiveBlocks got -> {
                     connection.came(got.content(), got.data().remaining(), onLane);
+                    if (savedBytes > 0) followers.tell(got.content(), follower -> follower.compressed(savedBytes));
                     followers.tell(
                             got.content(),
                             follower -> follower.blocks(got.request(), got.blocks(), got.data(), got.isLast()));
@@ -48,6 +54,7 @@ final class Deliveries {
                         Action.StopServing _,
                         Action.TakeLaneOffer _,
                         Action.EndLane _,
+                        Action.TakeCompression _,
                         Action.Close _ -> {} // the connection has queued them
             }
         }

@@ -31,6 +31,9 @@ public interface Follower {
      */
     void blocks(int request, BlockRun blocks, ByteBuffer data, boolean last);
 
+    /** The blocks of the next call came compressed, and took this many bytes fewer on the wire. */
+    default void compressed(int savedBytes) {}
+
     /** Hashes that were asked for, not proven yet: {@code hashes.length / 32} of them from {@code first} on. */
     void hashes(int request, int first, byte[] hashes);
 

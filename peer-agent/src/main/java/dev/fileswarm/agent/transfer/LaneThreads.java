@@ -4,6 +4,7 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.transport.Lane;
 import dev.fileswarm.agent.wire.Blocks;
 import dev.fileswarm.agent.wire.Busy;
+import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.Refuse;
 import dev.fileswarm.agent.wire.WireException;
@@ -24,7 +25,7 @@ final class LaneThreads {
     /** Who takes what comes. Called without the connection's lock. */
     interface Reader {
         /** @return whether more is wanted */
-        boolean received(Frame answer);
+        boolean received(Frame answer) throws WireException;
 
         void broken(WireException why);
 
@@ -61,7 +62,10 @@ final class LaneThreads {
     }
 
     private static Frame requireAnswer(Frame frame) throws WireException {
-        if (frame instanceof Blocks || frame instanceof Busy || frame instanceof Refuse) return frame;
+        if (frame instanceof Blocks
+                || frame instanceof CompressedBlocks
+                || frame instanceof Busy
+                || frame instanceof Refuse) return frame;
         throw new WireException("lane: expected BLOCKS, BUSY or REFUSE, came "
                 + frame.getClass().getSimpleName().toUpperCase(Locale.ROOT));
     }

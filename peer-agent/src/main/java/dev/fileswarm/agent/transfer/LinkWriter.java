@@ -5,11 +5,13 @@ import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transport.FrameChannel;
 import dev.fileswarm.agent.transport.Lane;
 import dev.fileswarm.agent.wire.Blocks;
+import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HashesRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -22,6 +24,7 @@ final class LinkWriter {
     private final Condition hasWork;
     private final Outbox outbox; // guarded by lock
     private final Uploads uploads;
+    private final LinkCompression compression;
     private final Consumer<ServeJob> onServed; // called with the lock held
     private final Clock clock;
 
@@ -40,6 +43,7 @@ final class LinkWriter {
             ReentrantLock lock,
             Outbox outbox,
             Uploads uploads,
+            LinkCompression compression,
             Consumer<ServeJob> onServed,
             Clock clock) {
         this.link = link;
@@ -47,6 +51,7 @@ final class LinkWriter {
         this.hasWork = lock.newCondition();
         this.outbox = outbox;
         this.uploads = uploads;
+        this.compression = compression;
         this.onServed = onServed;
         this.clock = clock;
     }
@@ -128,10 +133,16 @@ final class LinkWriter {
         } finally {
             lock.unlock();
         }
-        int bytes = answer.frame() instanceof Blocks blocks ? blocks.data().remaining() : 0;
-        if (bytes > 0) uploads.sending(peer, job.content(), bytes, link instanceof Lane lane ? lane : null);
-        link.send(answer.frame());
-        if (bytes > 0) uploads.gate().sent(bytes);
+        if (answer.frame() instanceof Blocks blocks) send(peer, job, blocks);
+        else link.send(answer.frame());
+    }
+
+    private void send(PeerName peer, ServeJob job, Blocks blocks) throws IOException {
+        int bytes = blocks.data().remaining();
+        uploads.sending(peer, job.content(), bytes, link instanceof Lane lane ? lane : null);
+        Optional<CompressedBlocks> compressed = compression.compress(blocks);
+        link.send(compressed.isPresent() ? compressed.get() : blocks);
+        uploads.gate().sent(bytes - compressed.map(CompressedBlocks::savedBytes).orElse(0));
     }
 
     private Outbox.Work next() {

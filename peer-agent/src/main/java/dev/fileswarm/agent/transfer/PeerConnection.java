@@ -15,7 +15,9 @@ import dev.fileswarm.agent.transport.Lane;
 import dev.fileswarm.agent.transport.LaneFigures;
 import dev.fileswarm.agent.transport.Lanes;
 import dev.fileswarm.agent.transport.Link;
+import dev.fileswarm.agent.wire.AcceptCompression;
 import dev.fileswarm.agent.wire.CloseReason;
+import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.Follow;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HashesRequest;
@@ -50,6 +52,7 @@ final class PeerConnection implements Leading.Led {
     private final Owner owner;
     private final LinkWriter writer;
     private final Uploads uploads;
+    private final LinkCompression compression;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Session session; // guarded by lock
@@ -101,7 +104,8 @@ final class PeerConnection implements Leading.Led {
         this.owner = owner;
         this.idleSinceNanos = clock.nanos();
         this.session = new Session(ours, check, settings.times(), clock.nanos());
-        this.writer = new LinkWriter(link, lock, outbox, uploads, this::served, clock);
+        this.compression = new LinkCompression(settings.compression(), clock);
+        this.writer = new LinkWriter(link, lock, outbox, uploads, compression, this::served, clock);
         this.uploads = uploads;
         this.followers = new Followers(lock);
         this.deliveries = new Deliveries(this, owner, followers);
@@ -178,8 +182,10 @@ final class PeerConnection implements Leading.Led {
 
     @Override
     public int request(ContentId content, BlockRun run) {
+        Optional<Frame> announcement = compression.announcementFor(content);
         lock.lock();
         try {
+            announcement.ifPresent(this::send);
             boolean onLane = followers
                     .of(content)
                     .map(following -> lane.isFor(following.choice))
@@ -397,9 +403,15 @@ final class PeerConnection implements Leading.Led {
 
     private void receiveNext() throws IOException, WireException {
         Frame frame = link.receive();
-        List<Action> actions = queued(() ->
-                frame == null ? session.lost("closed without a goodbye") : session.received(frame, clock.nanos()));
-        deliveries.deliver(actions, false);
+        if (frame == null) run(() -> session.lost("closed without a goodbye"));
+        else take(frame, false);
+    }
+
+    /** Inflates outside the lock, so that the link's writer goes on meanwhile. */
+    private void take(Frame frame, boolean onLane) throws WireException {
+        Frame plain = frame instanceof CompressedBlocks compressed ? compression.inflate(compressed) : frame;
+        int savedBytes = frame instanceof CompressedBlocks compressed ? compressed.savedBytes() : 0;
+        deliveries.deliver(queued(() -> session.received(plain, clock.nanos())), onLane, savedBytes);
     }
 
     private void bidFarewell() {
@@ -457,6 +469,7 @@ final class PeerConnection implements Leading.Led {
                     lane.dropJob(request);
                 }
                 case Action.TakeLaneOffer(LaneOffer offer) -> takeOffer(offer);
+                case Action.TakeCompression(AcceptCompression accepted) -> compression.peerAccepts(accepted);
                 case Action.EndLane(int number) -> lane.ended(number);
                 case Action.AnnounceHeld(ContentId content) -> outbox.news().addHeld(content);
                 case Action.TellHeld(ContentId content, ChunkSet held) -> {
@@ -536,14 +549,14 @@ final class PeerConnection implements Leading.Led {
         public RunningLane start(Lane started) {
             Outbox laneOutbox = new Outbox();
             LinkWriter laneWriter =
-                    new LinkWriter(started, lock, laneOutbox, uploads, PeerConnection.this::served, clock);
+                    new LinkWriter(started, lock, laneOutbox, uploads, compression, PeerConnection.this::served, clock);
             new LaneThreads(started, link.remoteAddress().toString(), this).start(laneWriter, () -> name);
             return new RunningLane(started, laneOutbox, laneWriter);
         }
 
         @Override
-        public boolean received(Frame answer) {
-            deliveries.deliver(queued(() -> session.received(answer, clock.nanos())), true);
+        public boolean received(Frame answer) throws WireException {
+            take(answer, true);
             return ending == null;
         }
 

@@ -33,9 +33,14 @@ public record PoolSettings(
         Duration writeStall,
         Duration uploadPause,
         Duration idle,
-        SessionTimes times) {
+        SessionTimes times,
+        Compression compression) {
 
     public static PoolSettings standard(String software) {
+        return standard(software, Compression.AUTO);
+    }
+
+    public static PoolSettings standard(String software, Compression compression) {
         return new PoolSettings(
                 software,
                 200,
@@ -49,6 +54,7 @@ public record PoolSettings(
                 Duration.ofSeconds(60),
                 Duration.ofSeconds(5),
                 Duration.ofMinutes(5),
-                SessionTimes.standard());
+                SessionTimes.standard(),
+                compression);
     }
 }

@@ -20,4 +20,6 @@ public sealed interface Frame
                 Pong,
                 LaneOffer,
                 LaneEnd,
-                LaneRequest {}
+                LaneRequest,
+                AcceptCompression,
+                CompressedBlocks {}

@@ -37,6 +37,7 @@ public final class FrameCodec {
     public static int roomFor(Frame frame) {
         return switch (frame) {
             case Blocks blocks -> BLOCKS_HEAD_BYTES + blocks.data().remaining();
+            case CompressedBlocks blocks -> SMALL_FRAME_BYTES + blocks.data().remaining();
             case Hashes hashes -> SMALL_FRAME_BYTES + hashes.hashes().length;
             case HaveMore more -> SMALL_FRAME_BYTES + 4 * more.chunks().size();
             case Suggest suggest -> SMALL_FRAME_BYTES + 4 * suggest.chunks().size();
@@ -53,7 +54,8 @@ public final class FrameCodec {
                     Pong _,
                     LaneOffer _,
                     LaneEnd _,
-                    LaneRequest _ -> SMALL_FRAME_BYTES;
+                    LaneRequest _,
+                    AcceptCompression _ -> SMALL_FRAME_BYTES;
         };
     }
 

@@ -55,6 +55,9 @@ final class FrameReader {
             case LANE_END -> new LaneEnd(body.index("number"));
             case LANE_REQUEST -> new LaneRequest(request());
             case SUGGEST -> suggest();
+            case ACCEPT_COMPRESSION -> new AcceptCompression(body.u8("codecs"));
+            case COMPRESSED_BLOCKS ->
+                new CompressedBlocks(body.number(), body.index("first block"), body.index("size"), body.rest());
         };
     }
 

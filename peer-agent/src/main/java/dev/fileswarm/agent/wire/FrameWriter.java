@@ -51,6 +51,12 @@ final class FrameWriter {
             }
             case LaneEnd end -> type(FrameType.LANE_END).out.putInt(end.number());
             case Blocks _ -> throw new IllegalArgumentException("the codec writes BLOCKS itself");
+            case CompressedBlocks blocks -> {
+                type(FrameType.COMPRESSED_BLOCKS).out.putInt(blocks.request()).putInt(blocks.firstBlock());
+                out.putInt(blocks.sizeBytes()).put(blocks.data().duplicate());
+            }
+            case AcceptCompression accept ->
+                type(FrameType.ACCEPT_COMPRESSION).out.put((byte) accept.codecs());
             case Cancel cancel -> type(FrameType.CANCEL).out.putInt(cancel.request());
             case Busy busy -> type(FrameType.BUSY).out.putInt(busy.request()).putInt(busy.retryAfterMillis());
             case Refuse refuse -> {

@@ -153,7 +153,7 @@ class ConnectionLaneTest {
         public RunningLane start(Lane started) {
             Outbox outbox = new Outbox();
             return new RunningLane(
-                    started, outbox, new LinkWriter(started, lock, outbox, null, job -> {}, Clock.system()));
+                    started, outbox, new LinkWriter(started, lock, outbox, null, null, job -> {}, Clock.system()));
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.transport.PeerIdentity;
 import dev.fileswarm.agent.transport.tcp.RawTls;
+import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.Hello;
 import dev.fileswarm.agent.wire.Ping;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -150,6 +152,14 @@ class HostilePeerTest {
                 .hasMessage("No link to carol: dialled carol, answered bob");
     }
 
+    @Test
+    void compressedBlocksThatWereNotAcceptedAreAProtocolError() throws Exception {
+        try (RawTls raw = opened().send(new CompressedBlocks(1, 0, 100, ByteBuffer.allocate(10)))) {
+            assertThat(raw.farewell())
+                    .isEqualTo("PROTOCOL_ERROR: frame: type: expected BLOCKS, came COMPRESSED_BLOCKS");
+        }
+    }
+
     // bytes
 
     @Test
@@ -249,7 +259,8 @@ class HostilePeerTest {
                 Duration.ofSeconds(1),
                 standard.uploadPause(),
                 standard.idle(),
-                standard.times());
+                standard.times(),
+                standard.compression());
         try (TestPeer carol = new TestPeer(cluster, "carol", folder, PeerIdentity.generate(), impatient)) {
             carol.share(source);
             try (RawTls raw = RawTls.connect(mallory, carol.address().tcpPort())) {

@@ -30,7 +30,8 @@ class LinkWriterTest {
     private final Outbox outbox = new Outbox();
     private final UploadGate gate = new UploadGate(1, () -> 1, 1, Duration.ZERO, Duration.ZERO, Clock.system());
     private final Uploads uploads = new Uploads(_ -> null, _ -> false, gate, null);
-    private final LinkWriter writer = new LinkWriter(new Recording(), lock, outbox, uploads, job -> {}, Clock.system());
+    private final LinkWriter writer =
+            new LinkWriter(new Recording(), lock, outbox, uploads, null, job -> {}, Clock.system());
     private final Thread thread = Thread.ofVirtual().start(new FutureTask<Void>(() -> {
         writer.writeAll(() -> null);
         return null;

@@ -303,6 +303,7 @@ class PeerPoolLinksTest {
                 Duration.ofSeconds(60),
                 Duration.ofSeconds(5),
                 idle,
-                SessionTimes.standard());
+                SessionTimes.standard(),
+                Compression.AUTO);
     }
 }

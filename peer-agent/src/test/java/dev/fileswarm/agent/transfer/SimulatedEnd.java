@@ -377,7 +377,7 @@ public final class SimulatedEnd implements Leading.Led {
                 case Action.TellRefused told ->
                     tell(told.content(), follower -> follower.refused(told.request(), told.reason(), told.why()));
                 case Action.Close close -> end(close);
-                case Action.TellPrivate _, Action.TakeLaneOffer _, Action.EndLane _ -> {}
+                case Action.TellPrivate _, Action.TakeLaneOffer _, Action.EndLane _, Action.TakeCompression _ -> {}
             }
         }
     }

@@ -315,6 +315,7 @@ class UploadsTest {
                 Duration.ofSeconds(60),
                 Duration.ofSeconds(5),
                 Duration.ofMinutes(5),
-                SessionTimes.standard());
+                SessionTimes.standard(),
+                Compression.AUTO);
     }
 }

@@ -58,7 +58,7 @@ class FrameCodecTest {
             ByteBuffer in = ByteBuffer.wrap(vector.bytes().clone(), 0, cut);
             in.putInt(0, cut - FrameCodec.LENGTH_BYTES);
             String name = decodedOrWireError(in);
-            if (!(vector.frame() instanceof Blocks))
+            if (!(vector.frame() instanceof Blocks || vector.frame() instanceof CompressedBlocks))
                 assertThat(name).as("cut at %d", cut).isEqualTo("error");
         }
     }
@@ -135,14 +135,14 @@ class FrameCodecTest {
 
     @Test
     void extensionsAreSkipped() throws WireException {
-        ByteBuffer in = hex("00000003" + "81" + "0102" + "00000001" + "ff" + "000000050900000009");
+        ByteBuffer in = hex("00000003" + "f1" + "0102" + "00000001" + "ff" + "000000050900000009");
         assertThat(FrameCodec.decode(in)).isEqualTo(new Cancel(9));
         assertThat(in.hasRemaining()).isFalse();
     }
 
     @Test
     void anExtensionThatIsNotAllThereIsWaitedFor() throws WireException {
-        ByteBuffer in = hex("00000003" + "81" + "01");
+        ByteBuffer in = hex("00000003" + "f1" + "01");
         assertThat(FrameCodec.decode(in)).isNull();
         assertThat(FrameCodec.frameBytes(in)).isEqualTo(7);
     }

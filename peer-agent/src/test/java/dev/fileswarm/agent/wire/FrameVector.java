@@ -110,6 +110,11 @@ record FrameVector(String name, Frame frame, byte[] bytes) {
                     "BLOCKS",
                     new Blocks(9, 15, ByteBuffer.wrap("hello".getBytes(StandardCharsets.US_ASCII))),
                     "0000000e08000000090000000f68656c6c6f"),
+            vector("ACCEPT_COMPRESSION", new AcceptCompression(AcceptCompression.ZSTD), "000000028101"),
+            vector(
+                    "COMPRESSED_BLOCKS",
+                    new CompressedBlocks(9, 15, 16_384, ByteBuffer.wrap(filled(0xAB, 3))),
+                    "0000001082000000090000000f00004000ababab"),
             vector("CANCEL", new Cancel(9), "000000050900000009"),
             vector("BUSY", new Busy(9, 1500), "000000090a00000009000005dc"),
             vector(

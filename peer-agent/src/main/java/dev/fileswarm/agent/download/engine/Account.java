@@ -95,7 +95,8 @@ final class Account {
                 tally.duplicateBytes(),
                 Duration.ofNanos(nowNanos - startNanos),
                 tally.peers(nowNanos),
-                Carried.NOTHING);
+                Carried.NOTHING,
+                0);
     }
 
     private static OptionalLong secondsLeft(long bytesLeft, long bytesPerSecond) {

@@ -156,7 +156,7 @@ final class Download {
     }
 
     private void think(long nowNanos) {
-        if (selection.isDone()) {
+        if (selection.isDone() && manifestFetch.isDone()) {
             finish();
             return;
         }

@@ -10,6 +10,7 @@ import java.util.List;
  * @param receivedBytes bytes that came over the network in it, without duplicates and what was bad
  * @param duplicateBytes bytes that came twice
  * @param carried which transport carried how much, with duplicates
+ * @param wireBytes the bytes of all blocks as they crossed the network, compressed or not
  */
 public record DownloadSummary(
         DownloadEnd end,
@@ -17,8 +18,16 @@ public record DownloadSummary(
         long duplicateBytes,
         Duration duration,
         List<PeerProgress> peers,
-        Carried carried) {
-    DownloadSummary over(Carried transports) {
-        return new DownloadSummary(end, receivedBytes, duplicateBytes, duration, peers, transports);
+        Carried carried,
+        long wireBytes) {
+    DownloadSummary over(Carried transports, long savedBytes) {
+        return new DownloadSummary(
+                end,
+                receivedBytes,
+                duplicateBytes,
+                duration,
+                peers,
+                transports,
+                Math.max(0, transports.bytes() - savedBytes));
     }
 }

@@ -34,6 +34,9 @@ final class PeerLink implements Follower {
          */
         Accepted write(BlockRun run, ByteBuffer data, BitSet written);
 
+        /** Blocks that were asked for took this many bytes fewer on the wire. */
+        void saved(int bytes);
+
         /** Has the event told on the owner thread, unless the link was dropped by then. Waits while the queue is full. */
         void post(PeerLink link, LongFunction<DownloadEvent.OfPeer> event, int request, boolean isLast);
     }
@@ -120,6 +123,11 @@ final class PeerLink implements Follower {
     @Override
     public void suggests(List<ChunkIndex> chunks) {
         inbox.post(this, ask -> new DownloadEvent.Suggested(name, chunks), NO_REQUEST, false);
+    }
+
+    @Override
+    public void compressed(int savedBytes) {
+        inbox.saved(savedBytes);
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -70,6 +71,7 @@ public final class RunningDownload {
     private final ReentrantReadWriteLock writing = new ReentrantReadWriteLock();
 
     private final LinkInbox inbox = new LinkInbox();
+    private final AtomicLong savedBytes = new AtomicLong();
     private volatile boolean isOver;
     private volatile DownloadProgress progress;
 
@@ -300,7 +302,7 @@ public final class RunningDownload {
         writing.writeLock().unlock();
         progress = download.progress(clock.nanos());
         listening(() -> listener.progress(progress));
-        DownloadSummary result = download.summary(end, clock.nanos()).over(carried);
+        DownloadSummary result = download.summary(end, clock.nanos()).over(carried, savedBytes.get());
         log.info("The download of {} ends after {}", plan.content().shortForm(), carried);
         listening(() -> listener.ended(result));
         summary.complete(result);
@@ -450,6 +452,12 @@ public final class RunningDownload {
             } finally {
                 writing.readLock().unlock();
             }
+        }
+
+        @Override
+        public void saved(int bytes) {
+            savedBytes.addAndGet(bytes);
+            plan.limit().unbook(bytes); // the limit counts bytes on the wire
         }
 
         @Override

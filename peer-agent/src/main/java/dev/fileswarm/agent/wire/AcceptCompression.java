@@ -1,0 +1,21 @@
+package dev.fileswarm.agent.wire;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells which kinds of compressed blocks the sender can read.
+ *
+ * @param codecs a bit for each codec; unknown bits are ignored
+ */
+@NullMarked
+public record AcceptCompression(int codecs) implements Frame {
+    public static final int ZSTD = 1;
+
+    public AcceptCompression {
+        Check.range("codecs", codecs, 0, 0xFF);
+    }
+
+    public boolean acceptsZstd() {
+        return (codecs & ZSTD) != 0;
+    }
+}

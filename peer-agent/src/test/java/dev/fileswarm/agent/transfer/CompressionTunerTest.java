@@ -1,0 +1,47 @@
+package dev.fileswarm.agent.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** The tuner in virtual time, on a sender that compresses 400 MB/s to a third while its link sends the previous frame. */
+class CompressionTunerTest {
+    private static final int FRAME_BYTES = 256 << 10;
+    private static final double COMPRESS_BYTES_PER_SECOND = 400e6;
+
+    private final CompressionTuner tuner = new CompressionTuner(0);
+    private long nowNanos;
+    private long busyNanos;
+
+    /** Sends for 30 s, and returns the share of that time with compression on. */
+    private double compressedShare(double linkBytesPerSecond) {
+        long startNanos = nowNanos;
+        long compressedNanos = 0;
+        while (nowNanos - startNanos < 30_000_000_000L) {
+            tuner.sending(FRAME_BYTES, busyNanos, nowNanos);
+            long workNanos = tuner.compresses() ? (long) (FRAME_BYTES * 1e9 / COMPRESS_BYTES_PER_SECOND) : 0;
+            long wireNanos = (long) (FRAME_BYTES * 1e9 / linkBytesPerSecond / (tuner.compresses() ? 3 : 1));
+            long frameNanos = Math.max(workNanos, wireNanos);
+            busyNanos += workNanos;
+            nowNanos += frameNanos;
+            if (tuner.compresses()) compressedNanos += frameNanos;
+        }
+        return (double) compressedNanos / (nowNanos - startNanos);
+    }
+
+    @Test
+    void a_slow_link_always_compresses() {
+        assertThat(compressedShare(2.5e6)).isEqualTo(1);
+    }
+
+    @Test
+    void a_gigabit_link_compresses_between_trials() {
+        assertThat(compressedShare(118e6)).isBetween(0.9, 0.99);
+    }
+
+    @Test
+    void a_link_that_is_faster_than_the_processor_does_not_until_it_slows_down() {
+        assertThat(compressedShare(1200e6)).isLessThan(0.05);
+        assertThat(compressedShare(10e6)).isGreaterThan(0.98);
+    }
+}
