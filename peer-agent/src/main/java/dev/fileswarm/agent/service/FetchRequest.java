@@ -6,6 +6,7 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.store.SafeFileName;
 import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.store.Umask;
 import dev.fileswarm.agent.transfer.TransportChoice;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.List;
  * @param transport over what blocks come; null for whatever is faster
  * @param firstPercent the share after which it is paused; null for all at once
  * @param tree the tree of which the content is the body; null for a plain file
+ * @param umask that of the command; null to leave permissions to the agent's own
  */
 public record FetchRequest(
         String content,
@@ -34,7 +36,8 @@ public record FetchRequest(
         Long patienceSeconds,
         TransportChoice transport,
         Integer firstPercent,
-        @JsonInclude(JsonInclude.Include.NON_NULL) TreeRequest tree) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) TreeRequest tree,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Umask umask) {
     public FetchRequest {
         if (content == null || fileName == null || folder == null) {
             throw new IllegalArgumentException("content, file name and folder are needed");
@@ -51,19 +54,35 @@ public record FetchRequest(
             boolean force,
             Long patienceSeconds,
             TransportChoice transport) {
-        this(content, fileName, folder, chunks, from, force, patienceSeconds, transport, null, null);
+        this(content, fileName, folder, chunks, from, force, patienceSeconds, transport, null, null, null);
     }
 
     /** The same, paused after a share; null for to its end. */
     public FetchRequest pausedAfter(Integer percent) {
         return new FetchRequest(
-                content, fileName, folder, chunks, from, force, patienceSeconds, transport, percent, tree);
+                content, fileName, folder, chunks, from, force, patienceSeconds, transport, percent, tree, umask);
     }
 
     /** The same, with the content as the body of a tree. */
     public FetchRequest ofTree(TreeRequest wanted) {
         return new FetchRequest(
-                content, fileName, folder, chunks, from, force, patienceSeconds, transport, firstPercent, wanted);
+                content,
+                fileName,
+                folder,
+                chunks,
+                from,
+                force,
+                patienceSeconds,
+                transport,
+                firstPercent,
+                wanted,
+                umask);
+    }
+
+    /** The same, with the permissions of new files set by this umask. */
+    public FetchRequest withUmask(Umask mask) {
+        return new FetchRequest(
+                content, fileName, folder, chunks, from, force, patienceSeconds, transport, firstPercent, tree, mask);
     }
 
     /** All of a content, from everybody, under the name of an offer: others chose it, and it may be one that hides. */
@@ -83,7 +102,8 @@ public record FetchRequest(
 
     /** The rest as well. */
     public FetchRequest ofAllChunks() {
-        return new FetchRequest(content, fileName, folder, null, from, force, patienceSeconds, transport);
+        return new FetchRequest(content, fileName, folder, null, from, force, patienceSeconds, transport)
+                .withUmask(umask);
     }
 
     /** Whether it asks for the finished target, and not only for some chunks. */
@@ -102,7 +122,14 @@ public record FetchRequest(
 
     /** What an earlier run left of the file. */
     public LeftFile left() throws StoreException {
-        return LeftFile.of(folderPath(), fileName, contentId());
+        return tree == null
+                ? LeftFile.of(folderPath(), fileName, contentId())
+                : LeftFile.ofTree(folderPath(), fileName, contentId());
+    }
+
+    /** Whether another request for the same target continues the partial data of this one. */
+    public boolean sharesPartialData(FetchRequest other) {
+        return content.equals(other.content) && (tree == null) == (other.tree == null);
     }
 
     /** Where the file will lie. */

@@ -21,6 +21,11 @@ public final class LeftFile {
         return new LeftFile(content, fileName, PartNames.of(folder, fileName, content));
     }
 
+    /** Like {@link #of}, for the staging folder of a tree. */
+    public static LeftFile ofTree(Path folder, String fileName, ContentId body) throws StoreException {
+        return new LeftFile(body, fileName, PartNames.ofTree(folder, fileName, body));
+    }
+
     /** Whether a path is named like an unfinished download or its map. */
     public static boolean isUnfinished(Path path) {
         return PartNames.PATTERN.matcher(String.valueOf(path.getFileName())).matches();

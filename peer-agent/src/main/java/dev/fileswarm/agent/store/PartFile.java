@@ -72,15 +72,21 @@ public final class PartFile implements AutoCloseable {
      */
     public static PartFile open(Path folder, String fileName, ContentId content, HashProgress checking)
             throws StoreException {
+        return open(folder, fileName, content, checking, Umask.NONE);
+    }
+
+    /** As {@link #open(Path, String, ContentId, HashProgress)}, and creates the file under a further umask. */
+    public static PartFile open(Path folder, String fileName, ContentId content, HashProgress checking, Umask umask)
+            throws StoreException {
         PartNames names = PartNames.of(folder, fileName, content);
-        return open(names, content, checking, () -> PartOpening.open(names, fileName, content));
+        return open(names, content, checking, () -> PartOpening.open(names, fileName, content, umask));
     }
 
     /** As {@link #open(Path, String, ContentId, HashProgress)}, for bytes that are not kept in one file. */
     public static PartFile open(
             Path folder, String fileName, ContentId content, HashProgress checking, PartData.Opener opener)
             throws StoreException {
-        PartNames names = PartNames.of(folder, fileName, content);
+        PartNames names = PartNames.ofTree(folder, fileName, content);
         return open(names, content, checking, () -> PartOpening.open(names, fileName, content, opener));
     }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
@@ -17,14 +18,28 @@ import java.util.zip.CRC32;
  * @param map {@code .NAME.ID8.part.map} beside it
  */
 record PartNames(Path target, Path data, Path map) {
-    static final Pattern PATTERN = Pattern.compile("\\..+\\.[0-9a-f]{8}\\.part(\\.map)?");
+    static final Pattern PATTERN = Pattern.compile("\\..+\\.[0-9a-f]{8}(\\.tree)?\\.part(\\.map)?");
 
     private static final String DATA_SUFFIX = ".part";
     private static final String MAP_SUFFIX = ".map";
 
     static PartNames of(Path folder, String fileName, ContentId content) throws StoreException {
+        return withSuffix(folder, fileName, "." + content.shortForm() + DATA_SUFFIX);
+    }
+
+    /** The body of a tree with one file has the content id of that file, so its staging folder needs another name. */
+    static PartNames ofTree(Path folder, String fileName, ContentId body) throws StoreException {
+        return withSuffix(folder, fileName, "." + body.shortForm() + ".tree" + DATA_SUFFIX);
+    }
+
+    /** Returns a random path for a short-lived test file. It looks like partial data, so that no scan shares it. */
+    static Path probeIn(Path folder, String label) {
+        return folder.resolve(
+                ".%s.%08x%s".formatted(label, ThreadLocalRandom.current().nextInt(), DATA_SUFFIX));
+    }
+
+    private static PartNames withSuffix(Path folder, String fileName, String suffix) throws StoreException {
         SafeFileName.chosen(fileName);
-        String suffix = "." + content.shortForm() + DATA_SUFFIX;
         int room = SafeFileName.MAX_BYTES - 1 - suffix.length() - MAP_SUFFIX.length();
         String data = "." + shortened(fileName, room) + suffix;
         Path absolute = folder.toAbsolutePath();

@@ -19,10 +19,10 @@ import java.util.Optional;
  * @param unchecked chunks that an earlier run claims, and that count once they were checked
  */
 record PartOpening(PartData file, PartMap map, PartChunks chunks, Optional<Manifest> manifest, ChunkSet unchecked) {
-    static PartOpening open(PartNames names, String fileName, ContentId content) throws IOException {
+    static PartOpening open(PartNames names, String fileName, ContentId content, Umask umask) throws IOException {
         boolean isThere = PlainFiles.requirePlainOrAbsent(names.data());
         if (isThere) PlainFiles.requireNoOtherName(names.data(), names.target());
-        return lock(names, fileName, content, isThere, map -> recoverFile(names, content, map, isThere));
+        return lock(names, fileName, content, isThere, map -> recoverFile(names, content, map, isThere, umask));
     }
 
     /** Opens data that is not one file. None of its chunks is trusted before it has been checked. */
@@ -63,9 +63,10 @@ record PartOpening(PartData file, PartMap map, PartChunks chunks, Optional<Manif
         }
     }
 
-    private static PartOpening recoverFile(PartNames names, ContentId content, PartMap map, boolean isThere)
-            throws IOException {
-        SteadyFile file = isThere ? SteadyFile.openForWriting(names.data()) : SteadyFile.create(names.data());
+    private static PartOpening recoverFile(
+            PartNames names, ContentId content, PartMap map, boolean isThere, Umask umask) throws IOException {
+        SteadyFile file =
+                isThere ? SteadyFile.openForWriting(names.data()) : SteadyFile.create(names.data(), umask.forNewFile());
         try {
             PartData data = new SingleFileData(names.data(), file);
             long foundBytes = file.size();

@@ -36,7 +36,7 @@ record SingleFileData(Path path, SteadyFile file) implements PartData {
     @Override
     public void finish(Path target, boolean replace) throws IOException {
         file.force(true);
-        file.rename(target, replace ? Placement::replacing : Placement::withoutReplacing);
+        file.rename(target, replace ? Permissions::replaceKeeping : Placement::withoutReplacing);
     }
 
     @Override

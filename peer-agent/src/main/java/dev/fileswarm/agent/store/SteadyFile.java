@@ -60,12 +60,12 @@ public final class SteadyFile implements AutoCloseable {
     }
 
     /** Creates a file that must not be there yet. */
-    static SteadyFile create(Path path) throws IOException {
+    static SteadyFile create(Path path, FileAttribute<?>... attributes) throws IOException {
         Set<OpenOption> options = Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
         Set<OpenOption> creating = withoutLinks(options);
         creating.add(StandardOpenOption.CREATE_NEW);
         creating.add(StandardOpenOption.SPARSE);
-        return new SteadyFile(path, withoutLinks(options), FileChannel.open(path, creating));
+        return new SteadyFile(path, withoutLinks(options), FileChannel.open(path, creating, attributes));
     }
 
     /** Opens a file for writing, and creates it with the attributes if it is missing. */

@@ -290,7 +290,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
         }
         assertThat(told)
                 .anyMatch(event -> event instanceof AgentEvent.Note(String text)
-                        && text.startsWith("deleted what had come of the former film.mkv"));
+                        && text.startsWith("deleted an earlier, unfinished download of film.mkv"));
     }
 
     @Test

@@ -76,7 +76,7 @@ final class Job {
      */
     static Job start(FetchRequest request, Origin origin, @Nullable Job previous) {
         if (previous == null) return new Job(request, origin, JobState.RUNNING, null, null);
-        boolean isSameContent = previous.request.content().equals(request.content());
+        boolean isSameContent = previous.request.sharesPartialData(request);
         boolean displaces = !isSameContent
                 && previous.state() != JobState.FINISHED
                 && !previous.state().isCancelled();

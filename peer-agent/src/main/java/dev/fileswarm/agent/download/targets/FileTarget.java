@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.store.PartFile;
+import dev.fileswarm.agent.store.Permissions;
 import dev.fileswarm.agent.store.StoreException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -83,6 +84,7 @@ final class FileTarget implements JobTarget {
                 unfinished.open(request, PartOpener.ofFile(request), job.isAwaited(), job.cancellable(listener));
         try {
             job.opened(part.receivedBytes());
+            setPermissions(part);
             DownloadSummary summary = transfers.run(
                     Plans.of(request, part), part, new DownloadTarget.ToFile(request.force()), job, listener);
             FetchReport report = FetchReports.of(part, summary);
@@ -91,6 +93,16 @@ final class FileTarget implements JobTarget {
             return new JobResult(report, isFinished);
         } finally {
             unfinished.release(part);
+        }
+    }
+
+    /** Partial data may date from a command with another umask. */
+    private void setPermissions(PartFile part) throws StoreException {
+        try {
+            if (request.force() && Permissions.matchReplaced(part.partPath(), part.finalPath())) return;
+            if (request.umask() != null) request.umask().applyToFile(part.partPath(), /* isExecutable= */ false);
+        } catch (IOException e) {
+            throw StoreException.of(e, "set the permissions of", part.partPath());
         }
     }
 }

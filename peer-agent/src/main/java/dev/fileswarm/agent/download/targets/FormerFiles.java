@@ -21,6 +21,9 @@ public final class FormerFiles {
     private static final Logger log = LoggerFactory.getLogger(FormerFiles.class);
     private static final String KEY = "download-former/";
 
+    /** Precedes the content id of a tree's body in a stored entry. */
+    private static final String TREE = "tree:";
+
     private final Catalogue catalogue;
     private final UnfinishedFiles unfinished;
 
@@ -32,8 +35,8 @@ public final class FormerFiles {
     /** @param next takes the name of the other, which is unfinished */
     public void add(FetchRequest former, FetchRequest next) {
         Set<String> contents = new LinkedHashSet<>(contents(next));
-        contents.add(former.content());
-        contents.remove(next.content());
+        contents.add(entryOf(former));
+        contents.remove(entryOf(next));
         catalogue.value(key(next), String.join(" ", contents));
     }
 
@@ -42,20 +45,26 @@ public final class FormerFiles {
         List<String> contents = contents(next);
         if (contents.isEmpty()) return;
         for (String content : contents) {
-            if (!content.equals(next.content())) delete(ContentId.parse(content), next, listener);
+            if (!content.equals(entryOf(next))) delete(content, next, listener);
         }
         catalogue.change(Map.of(), Set.of(key(next)));
     }
 
-    private void delete(ContentId content, FetchRequest next, AgentListener listener) {
-        FetchRequest former = FetchRequest.whole(content, next.folderPath(), next.fileName());
-        if (!UnfinishedFiles.isLeft(former)) return;
+    private static String entryOf(FetchRequest request) {
+        return (request.tree() == null ? "" : TREE) + request.content();
+    }
+
+    private void delete(String entry, FetchRequest next, AgentListener listener) {
+        boolean isTree = entry.startsWith(TREE);
+        ContentId content = ContentId.parse(isTree ? entry.substring(TREE.length()) : entry);
+        UnfinishedFiles.Key former = new UnfinishedFiles.Key(next.folderPath(), next.fileName(), content, isTree);
         try {
+            if (!former.left().exists()) return;
             unfinished.giveUp(former, true);
-            listener.on(new AgentEvent.Note("deleted what had come of the former " + next.fileName() + " ("
-                    + content.shortForm() + "), which was never finished"));
+            listener.on(new AgentEvent.Note("deleted an earlier, unfinished download of " + next.fileName() + " ("
+                    + content.shortForm() + ")"));
         } catch (StoreException e) {
-            log.warn("what came of the former {} stays: {}", next.fileName(), e.getMessage());
+            log.warn("cannot delete an earlier, unfinished download of {}: {}", next.fileName(), e.getMessage());
         }
     }
 

@@ -4,7 +4,8 @@ import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
-import dev.fileswarm.agent.tree.staging.StagedTree;
+import dev.fileswarm.agent.store.Umask;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** Opens the partial data of a request in the form that its target needs. */
@@ -15,10 +16,12 @@ interface PartOpener {
 
     /** Whether data of the same target and content that is already open can be used as it is. */
     default boolean accepts(PartFile open) {
-        return !(open.data() instanceof StagedTree);
+        return true;
     }
 
     static PartOpener ofFile(FetchRequest request) {
-        return checking -> PartFile.open(request.folderPath(), request.fileName(), request.contentId(), checking);
+        Umask umask = Objects.requireNonNullElse(request.umask(), Umask.NONE);
+        return checking ->
+                PartFile.open(request.folderPath(), request.fileName(), request.contentId(), checking, umask);
     }
 }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
 import java.io.IOException;
@@ -39,9 +40,14 @@ public final class UnfinishedFiles implements AutoCloseable {
     private final CheckTurn checkTurn = new CheckTurn();
     private boolean isClosed; // guarded by this
 
-    private record Key(Path folder, String name, ContentId content) {
+    /** Identifies the partial data of a download. */
+    record Key(Path folder, String name, ContentId content, boolean isTree) {
         static Key of(FetchRequest request) {
-            return new Key(request.folderPath(), request.fileName(), request.contentId());
+            return new Key(request.folderPath(), request.fileName(), request.contentId(), request.tree() != null);
+        }
+
+        LeftFile left() throws StoreException {
+            return isTree ? LeftFile.ofTree(folder, name, content) : LeftFile.of(folder, name, content);
         }
     }
 
@@ -211,7 +217,10 @@ public final class UnfinishedFiles implements AutoCloseable {
      * @param delete whether what came is deleted
      */
     void giveUp(FetchRequest request, boolean delete) throws StoreException {
-        Key key = Key.of(request);
+        giveUp(Key.of(request), delete);
+    }
+
+    void giveUp(Key key, boolean delete) throws StoreException {
         FileOpening last;
         synchronized (this) {
             last = opening.get(key);
@@ -222,7 +231,7 @@ public final class UnfinishedFiles implements AutoCloseable {
             part = open.remove(key);
         }
         if (part == null) {
-            if (delete) request.left().delete();
+            if (delete) key.left().delete();
             return;
         }
         library.forget(part);
