@@ -313,7 +313,7 @@ class PredecessorsTest {
             get.interrupt();
 
             assertThat(get.awaitExit()).isEqualTo(130);
-            assertThat(get.output()).contains("\"code\":\"interrupted\"", "goes on where it stopped");
+            assertThat(get.output()).contains("\"code\":\"interrupted\"", "again to resume");
         } finally {
             alma.run("limit", "--up", "off").expect(0);
         }

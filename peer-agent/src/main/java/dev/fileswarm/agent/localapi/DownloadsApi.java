@@ -3,7 +3,9 @@ package dev.fileswarm.agent.localapi;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.DownloadsService;
+import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.service.WhyReport;
 import java.io.IOException;
 import java.util.List;
@@ -15,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class DownloadsApi implements DownloadsService {
     private static final Endpoint<NoBody, List<DownloadStatus>> LIST =
             Endpoint.get("downloads").returningList(DownloadStatus.class);
+    private static final Endpoint<NoBody, Long> DROPPED =
+            Endpoint.get("downloads/dropped").returning(Long.class);
+    private static final Endpoint<NoBody, List<Share>> SEEDED =
+            Endpoint.get("downloads/seeded").returningList(Share.class);
+    private static final Endpoint<NoBody, Boolean> KEEP_SEEDING = Endpoint.post("downloads/keep-seeding");
     private static final Endpoint<FetchRequest, DownloadStatus> BEGIN =
             Endpoint.post("downloads", FetchRequest.class).returning(DownloadStatus.class);
     private static final Endpoint<Chosen, List<WhyReport>> WHY =
@@ -46,6 +53,9 @@ final class DownloadsApi implements DownloadsService {
 
     static void serve(Routes routes, DownloadsService downloads) {
         routes.add(LIST, downloads::list);
+        routes.add(DROPPED, downloads::countDropped);
+        routes.add(SEEDED, downloads::seededFiles);
+        routes.addAction(KEEP_SEEDING, _ -> downloads.keepSeeding());
         routes.add(BEGIN, downloads::begin);
         routes.add(WHY, chosen -> downloads.why(chosen.files()));
         routes.add(PAUSE, chosen -> downloads.pause(chosen.files()));
@@ -56,6 +66,27 @@ final class DownloadsApi implements DownloadsService {
     @Override
     public List<DownloadStatus> list() throws AgentException, IOException {
         return client.call(LIST);
+    }
+
+    /** An agent of an earlier version has not counted them. */
+    @Override
+    public long countDropped() throws AgentException, IOException {
+        try {
+            return client.call(DROPPED);
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.OTHER_VERSION)) return 0;
+            throw e;
+        }
+    }
+
+    @Override
+    public List<Share> seededFiles() throws AgentException, IOException {
+        return client.call(SEEDED);
+    }
+
+    @Override
+    public void keepSeeding() throws AgentException, IOException {
+        client.call(KEEP_SEEDING);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.localapi;
 
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -116,10 +117,9 @@ final class StreamFormat {
     /** The agent has run since before an update, or after it was taken back. @param what went wrong */
     static AgentException otherVersion(String what) {
         return new AgentException(
-                AgentException.Kind.FAILED,
-                "other-version",
-                "the agent that runs is of another version (" + what + ")",
-                "fileswarm stop, then give the command again");
+                ErrorCode.OTHER_VERSION,
+                "the running agent is of another version (" + what + ")",
+                "run \"fileswarm stop\", then repeat the command");
     }
 
     private static <T, E> T readParts(DataInputStream in, JsonType<T> resultType, Events<E> events, OutputStream data)

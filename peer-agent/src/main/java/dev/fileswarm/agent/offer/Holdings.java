@@ -4,7 +4,9 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.transfer.ContentSource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,5 +56,13 @@ public final class Holdings {
         Optional<ChunkSet> held = library.find(content).map(ContentSource::held).filter(chunks -> !chunks.isEmpty());
         if (held.isPresent()) sharing.held(content, held.get());
         else sharing.gone(content);
+    }
+
+    /** Returns the downloaded files that are served without being offered. */
+    public List<Share> seededFiles() {
+        return library.list().stream()
+                .filter(entry -> !entry.isOffered())
+                .map(Shares::share)
+                .toList();
     }
 }

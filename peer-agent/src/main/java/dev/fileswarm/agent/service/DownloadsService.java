@@ -14,6 +14,15 @@ public interface DownloadsService {
     /** By name. */
     List<DownloadStatus> list() throws AgentException, IOException;
 
+    /** Returns how many finished downloads have been dropped from {@link #list} to keep it bounded. */
+    long countDropped() throws AgentException, IOException;
+
+    /** Returns the downloaded files that this peer serves without offering them. */
+    List<Share> seededFiles() throws AgentException, IOException;
+
+    /** Keeps the agent running after the command that started it has ended, so that downloads stay available. */
+    void keepSeeding() throws AgentException, IOException;
+
     /** What bounds downloads now, by name. Where none is named, of all. */
     List<WhyReport> why(List<String> files) throws AgentException, IOException, InterruptedException;
 

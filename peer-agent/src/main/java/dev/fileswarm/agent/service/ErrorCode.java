@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public enum ErrorCode {
     AGENT_ENDING("agent-ending", Kind.FAILED),
     HOME_IN_USE("home-in-use", Kind.FAILED),
+    OTHER_VERSION("other-version", Kind.FAILED),
 
     BAD_CONTENT_ID("bad-content-id", Kind.USAGE),
     NO_SUCH_CHUNK("no-such-chunk", Kind.NOT_FOUND),

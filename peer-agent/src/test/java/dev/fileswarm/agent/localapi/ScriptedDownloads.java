@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PeerShare;
+import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.service.WhyReport;
 import java.util.List;
 
@@ -19,6 +20,19 @@ final class ScriptedDownloads implements DownloadsService {
     public List<DownloadStatus> list() {
         return List.of(of("a.bin", DownloadStatus.RUNNING), of("b.bin", DownloadStatus.PAUSED));
     }
+
+    @Override
+    public long countDropped() {
+        return 7;
+    }
+
+    @Override
+    public List<Share> seededFiles() {
+        return List.of(new Share("a.bin", "id", 1, 1, "/tmp/a.bin"));
+    }
+
+    @Override
+    public void keepSeeding() {}
 
     @Override
     public List<WhyReport> why(List<String> files) {

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.service.WhyReport;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.StoreException;
@@ -51,6 +52,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     private final JobRecovery recovery;
     private final DownLine line;
     private final Consumer<String> notices;
+    private volatile boolean keepsSeeding;
 
     /**
      * Loads the jobs of earlier runs, but starts none.
@@ -74,9 +76,9 @@ public final class JobManager implements DownloadsService, AutoCloseable {
                 .count();
     }
 
-    /** Whether a background job needs the agent to stay. */
+    /** Whether a background job, or a request to seed, needs the agent to stay. */
     public boolean hasBackgroundWork() {
-        return table.all().stream().anyMatch(Job::keepsAgentAlive);
+        return keepsSeeding || table.all().stream().anyMatch(Job::keepsAgentAlive);
     }
 
     /** Makes running jobs outlive this agent, and restarts the jobs that were running when the last agent exited. */
@@ -195,6 +197,21 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     }
 
     @Override
+    public long countDropped() {
+        return table.countDropped();
+    }
+
+    @Override
+    public List<Share> seededFiles() {
+        return targets.seededFiles();
+    }
+
+    @Override
+    public void keepSeeding() {
+        keepsSeeding = true;
+    }
+
+    @Override
     public List<WhyReport> why(List<String> names) throws AgentException, InterruptedException {
         Line total = new Line(line.limitBytesPerSecond(), line.bytesPerSecond(), line.isOverdrawn());
         List<WhyReport> reports = new ArrayList<>();
@@ -247,6 +264,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
                     targets.of(job.request()).partialData().abandon(delete);
                 if (delete) formerFiles.delete(job.request(), _ -> {});
             }
+            if (names.isEmpty()) table.resetDropped();
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         }

@@ -29,6 +29,9 @@ final class JobStore {
     /** The content id of the data that has been written; absent if there is none. */
     private static final String DATA_KEY = "download-begun/";
 
+    /** The number of finished jobs that are no longer listed. */
+    private static final String DROPPED_KEY = "downloads-dropped";
+
     private static final JsonMapper JSON = new JsonMapper();
 
     private final Catalogue catalogue;
@@ -63,6 +66,18 @@ final class JobStore {
         put(REQUEST_KEY, request, null);
         put(PROBLEM_KEY, request, null);
         put(DATA_KEY, request, null);
+    }
+
+    long countDropped() {
+        return catalogue.value(DROPPED_KEY).map(Long::parseLong).orElse(0L);
+    }
+
+    void addDropped() {
+        catalogue.next(DROPPED_KEY);
+    }
+
+    void resetDropped() {
+        if (countDropped() > 0) catalogue.change(Map.of(), Set.of(DROPPED_KEY));
     }
 
     List<JobRecord> loadAll() {

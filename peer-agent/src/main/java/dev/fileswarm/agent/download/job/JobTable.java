@@ -26,7 +26,7 @@ final class JobTable {
     private static final Logger log = LoggerFactory.getLogger(JobTable.class);
 
     /** Finished background jobs stay listed until this many newer ones have finished. */
-    private static final int MAX_FINISHED = 100;
+    private static final int MAX_FINISHED = 1_000;
 
     /** What happens to running jobs when the agent exits. */
     private enum Mode {
@@ -42,6 +42,7 @@ final class JobTable {
     record Claim(Job job, boolean isNew) {}
 
     private final JobStore store;
+    private final int maxFinished;
 
     @GuardedBy("this")
     private final Map<Path, Job> jobs = new TreeMap<>();
@@ -54,7 +55,12 @@ final class JobTable {
     private Mode mode = Mode.SHORT_LIVED;
 
     JobTable(JobStore store) {
+        this(store, MAX_FINISHED);
+    }
+
+    JobTable(JobStore store, int maxFinished) {
         this.store = store;
+        this.maxFinished = maxFinished;
     }
 
     /** Loads the jobs of earlier runs, and forgets finished jobs whose target is gone. */
@@ -75,6 +81,15 @@ final class JobTable {
         return List.copyOf(jobs.values());
     }
 
+    /** How many finished jobs have made room for newer ones since the list was last cleared. */
+    synchronized long countDropped() {
+        return store.countDropped();
+    }
+
+    synchronized void resetDropped() {
+        store.resetDropped();
+    }
+
     synchronized Optional<Job> find(Path target) {
         return Optional.ofNullable(jobs.get(target));
     }
@@ -93,7 +108,7 @@ final class JobTable {
         return mode != Mode.CLOSED
                 && job != null
                 && !job.state().isCancelled()
-                && job.request().content().equals(request.content());
+                && job.request().sharesPartialData(request);
     }
 
     /** Adds a running job in place of the previous job of its target, which must not have a worker. A background job is stored at once. */
@@ -197,6 +212,8 @@ final class JobTable {
     @GuardedBy("this")
     private void addFinished(Job job) {
         finished.addLast(job);
-        if (finished.size() > MAX_FINISHED) remove(finished.getFirst());
+        if (finished.size() <= maxFinished) return;
+        remove(finished.getFirst());
+        store.addDropped();
     }
 }

@@ -4,12 +4,14 @@ import dev.fileswarm.agent.download.targets.PartialData;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.WhyReport;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.StoreException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads the jobs of a home whose agent is not running. */
@@ -38,10 +40,20 @@ public final class StoredDownloads {
         JobSelector.select(load(storeFolder), names, _ -> true);
     }
 
+    /** Like {@link DownloadsService#countDropped}. */
+    public static long countDropped(Path storeFolder) throws AgentException {
+        return query(storeFolder, JobStore::countDropped, 0L);
+    }
+
     private static List<Job> load(Path storeFolder) throws AgentException {
-        if (!Files.exists(storeFolder)) return List.of();
+        return query(
+                storeFolder, store -> store.loadAll().stream().map(Job::restore).toList(), List.of());
+    }
+
+    private static <T> T query(Path storeFolder, Function<JobStore, T> query, T withoutStore) throws AgentException {
+        if (!Files.exists(storeFolder)) return withoutStore;
         try (Catalogue catalogue = Catalogue.open(storeFolder)) {
-            return new JobStore(catalogue).loadAll().stream().map(Job::restore).toList();
+            return query.apply(new JobStore(catalogue));
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         }

@@ -2,7 +2,9 @@ package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the {@link JobTarget} for a request. Thread-safe. */
@@ -31,5 +33,10 @@ public final class JobTargets {
         return request.tree() == null
                 ? new FileTarget(request, unfinished, transfers)
                 : new TreeTarget(request, unfinished, transfers, indexes, seeder);
+    }
+
+    /** Returns the finished files that are served without being offered. */
+    public List<Share> seededFiles() {
+        return transfers.holdings().seededFiles();
     }
 }

@@ -29,7 +29,7 @@ class FinishedDownloadsTest {
     void open() throws Exception {
         catalogue = Catalogue.open(folder);
         store = new JobStore(catalogue);
-        table = new JobTable(store);
+        table = new JobTable(store, 100);
     }
 
     @AfterEach
@@ -50,6 +50,9 @@ class FinishedDownloadsTest {
                 .contains("file199", "file196", "new0", "new2")
                 .doesNotContain("file198", "file197");
         assertThat(store.loadAll()).hasSize(101);
+        assertThat(store.countDropped()).isEqualTo(2);
+        table.resetDropped();
+        assertThat(store.countDropped()).isZero();
     }
 
     @Test

@@ -31,7 +31,7 @@ final class ConfirmedFetch {
     static int percent(String text) {
         String number = text.strip().replaceFirst("\\s*%$", "");
         if (number.matches("[0-9]{1,3}") && Integer.parseInt(number) <= 100) return Integer.parseInt(number);
-        throw CommandFailure.usage("--confirm-at \"" + text + "\" is no share of a file", "--confirm-at 50%");
+        throw CommandFailure.usage("invalid percentage \"" + text + "\" for --confirm-at", "--confirm-at 50%");
     }
 
     FetchReport run(FetchRequest request, int percent) throws IOException, AgentException, InterruptedException {
@@ -39,8 +39,8 @@ final class ConfirmedFetch {
         command.output().progress("");
         if (part.complete()) return part; // there was nothing left to ask about
         int reached = (int) (100L * part.heldChunks() / part.chunks());
-        String question = request.fileName() + ": " + reached + " % is here, " + part.heldChunks() + " of "
-                + Count.of(part.chunks(), "chunk") + ". Go on? (proceed or yes; anything else stops) ";
+        String question = request.fileName() + ": " + reached + " % downloaded, " + part.heldChunks() + " of "
+                + Count.of(part.chunks(), "chunk") + ". Continue? [y/N] ";
         String answer = command.surroundings()
                 .answers()
                 .ask(command.output().question(question))
@@ -54,7 +54,7 @@ final class ConfirmedFetch {
                 ExitStatus.INTERRUPTED,
                 "stopped",
                 "stopped " + request.fileName() + " at " + reached + " %",
-                part.heldChunks() == 0 ? "nothing was fetched" : "what came is kept: " + part.file(),
-                "the same command goes on where it stopped");
+                part.heldChunks() == 0 ? "nothing was downloaded" : "the partial data is kept in " + part.file(),
+                "run the same command again to resume");
     }
 }

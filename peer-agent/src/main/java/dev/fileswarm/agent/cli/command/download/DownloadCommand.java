@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -40,7 +40,7 @@ abstract class DownloadCommand extends Command implements Lacking {
         if (files.isEmpty() == !all) {
             throw CommandFailure.usage("give the names of downloads, or --all", "fileswarm downloads lists them");
         }
-        if (BackgroundAgent.running(home()).isEmpty()) StoredDownloads.requireKnown(home().storeFolder(), chosen());
+        HomeState.checkIfStopped(home(), store -> StoredDownloads.requireKnown(store, chosen()));
         return agent().downloads();
     }
 

@@ -1,16 +1,15 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.download.job.StoredDownloads;
+import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine;
 
 @CommandLine.Command(
@@ -27,11 +26,12 @@ import picocli.CommandLine;
         })
 public final class DownloadsCommand extends Command {
     @Override
-    protected ExitStatus run() throws IOException, AgentException {
-        Optional<AgentService> agent = BackgroundAgent.running(home());
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<DownloadStatus> downloads =
-                agent.isPresent() ? agent.get().downloads().list() : StoredDownloads.read(home().storeFolder());
+                HomeState.read(home(), agent -> agent.downloads().list(), StoredDownloads::read);
         DownloadTable.show(output(), downloads, "no downloads");
+        long dropped = HomeState.read(home(), agent -> agent.downloads().countDropped(), StoredDownloads::countDropped);
+        if (dropped > 0) output().note("not listed: " + Count.of(dropped, "older finished download"));
         output().result(Map.of("count", downloads.size()));
         return ExitStatus.OK;
     }

@@ -1,31 +1,61 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.service.Transports;
 import dev.fileswarm.agent.service.TreeReport;
+import dev.fileswarm.agent.text.TextWidth;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Tells what a download came to: how much, how fast, from whom, and the value of the last byte. */
 public final class FetchLines {
+    private static final String VERIFIED = "verified";
+    private static final int MIN_NAME_CELLS = 16;
+
     private FetchLines() {}
 
-    static void toAnswer(Output output, FetchReport report) {
-        output.line(of(report.file(), report));
-        output.line(id(report));
-        output.result(RecordFields.of(report));
+    /** Prints the short result on one line, abbreviating the name if necessary. */
+    public static void printSummary(Output output, String name, FetchReport report) {
+        String figures = figures(report);
+        int nameCells = Math.max(MIN_NAME_CELLS, output.columns() - TextWidth.of(figures + VERIFIED));
+        output.line(
+                Style.STRONG.of(TextWidth.abbreviate(name, nameCells)),
+                Style.PLAIN.of(figures),
+                Style.SUCCESS.of(VERIFIED));
     }
 
-    /** Where the answer is the file itself. */
-    static void toNotes(Output output, String file, FetchReport report) {
-        output.progress("");
-        output.note(of(file, report));
-        output.note(id(report));
+    /** Returns the short result as plain text. */
+    public static String summary(String name, FetchReport report) {
+        return name + figures(report) + VERIFIED;
+    }
+
+    private static String figures(FetchReport report) {
+        TreeReport tree = report.tree();
+        String what = tree != null
+                ? Count.of(tree.files(), "file") + ", " + Sizes.of(tree.size())
+                : report.complete()
+                        ? Sizes.of(report.size())
+                        : report.heldChunks() + " of " + Count.of(report.chunks(), "chunk");
+        String version = tree == null
+                ? ""
+                : " (" + tree.reference().substring(tree.reference().lastIndexOf(':') + 1) + ")";
+        return version + ": " + what + (report.bytes() == 0 ? "" : speed(report)) + sources(report.peers()) + ", ";
+    }
+
+    private static String sources(List<PeerShare> peers) {
+        if (peers.isEmpty()) return "";
+        return " from " + (peers.size() == 1 ? peers.getFirst().peer() : Count.of(peers.size(), "peer"));
+    }
+
+    /** Returns the long result and the id, which scripts read. */
+    static List<String> details(String file, FetchReport report) {
+        return List.of(of(file, report), id(report));
     }
 
     public static String of(String file, FetchReport report) {

@@ -1,58 +1,50 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
-import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
-import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
+import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.AgentReporter;
-import dev.fileswarm.agent.cli.output.StandardOutput;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Farewell;
-import dev.fileswarm.agent.cli.values.ChunkNumbers;
-import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.cli.values.PathPatterns;
-import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadStatus;
-import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.TreeRequest;
-import dev.fileswarm.agent.store.SafeFileName;
-import dev.fileswarm.agent.store.StoreException;
-import dev.fileswarm.agent.transfer.TransportChoice;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** Downloads files and artifacts. */
+@NullMarked
 @CommandLine.Command(
         name = "get",
         aliases = "pull",
-        description = "Fetches a file or an artifact from everybody who has it, and verifies it.",
+        description = "Download files or artifacts",
         footer = {
             "",
-            "What came is kept when it is interrupted: the same command goes on where it stopped. When nobody",
-            "is online with what is missing, it waits and says so.",
+            "Downloads from all peers that have the data and verifies every chunk. If no peer has it, get waits for one. Run the same command again to resume an interrupted download.",
             "",
             "Examples:",
             "  fileswarm get big.iso",
-            "  fileswarm get anna/model --into /srv",
+            "  fileswarm get a.csv b.csv '*.jpg' --into data",
+            "  fileswarm get anna/model --into /srv --seed",
             "  fileswarm get anna/model:v3 --include '*.json'",
-            "  fileswarm get 3f2a91c0 -o copy.iso --into ~/Downloads",
+            "  fileswarm get 3f2a91c0 -o ~/Downloads/copy.iso",
             "  fileswarm get film.mkv --chunks 0,2,5-9",
             "  fileswarm get big.iso --from alice",
             "  fileswarm get big.iso --confirm-at 50%%",
@@ -60,272 +52,167 @@ import picocli.CommandLine.Parameters;
             "  fileswarm get logs.tar -o - | tar x"
         })
 public final class GetCommand extends Command {
+    private static final Pattern LOCAL_PATH = Pattern.compile("(\\.{1,2}|\\.{0,2}/.*|.*/)");
+
     @Parameters(
-            index = "0",
+            arity = "1..*",
             paramLabel = "FILE|ID",
-            description = "A file's name, a content id or its first 8 or more digits, or [OWNER/]NAME[:VERSION].")
-    String file;
-
-    @Option(names = "--from", paramLabel = "NAME", description = "Ask this peer only.")
-    String from;
-
-    @Option(names = "--chunks", paramLabel = "LIST", description = "Fetch only these chunks, such as 0,2,5-9.")
-    String chunks;
-
-    @Option(names = "-o", paramLabel = "NAME", description = "The new name; - for standard output (a folder as tar).")
-    String outputName;
-
-    @Option(names = "--into", paramLabel = "DIR", description = "Folder for the file; the current one, unless given.")
-    Path into;
-
-    @Option(names = "--force", description = "Replace a file of that name; in a folder, only the artifact's own paths.")
-    boolean force;
+            description = "File name, quoted pattern, content id (8 or more digits), or [OWNER/]NAME[:VERSION].")
+    List<String> operands = List.of();
 
     @Option(
-            names = "--give-up-after",
-            paramLabel = "SECONDS",
-            description = "Give up after so long with nobody to ask; waits for ever, unless given.")
-    Long giveUpAfter;
+            names = "-o",
+            paramLabel = "PATH",
+            description = "Save to this path; - for standard output (a folder as tar).")
+    @Nullable
+    String outputPath;
+
+    @Option(names = "--into", paramLabel = "DIR", description = "Save into this folder, creating it if needed.")
+    @Nullable
+    Path into;
+
+    @Mixin
+    GetOptions options = new GetOptions();
 
     @Option(
             names = "--confirm-at",
-            paramLabel = "SHARE",
-            description = "Stop there, such as at 50%%, and ask whether to go on.")
+            paramLabel = "PERCENT",
+            description = "Pause there, such as at 50%%, and ask whether to continue.")
+    @Nullable
     String confirmAt;
 
     @Option(
             names = {"-b", "--background"},
-            description = "Leave it to the agent in the background, and do not wait.")
+            description = "Download in the background.")
     boolean background;
 
+    @Option(names = "--seed", description = "Keep serving the download to other peers afterwards.")
+    boolean seed;
+
     @Option(
-            names = "--transport",
-            paramLabel = "auto|tcp|udp",
-            description = "Over what blocks come; auto, unless given.")
-    TransportChoice transport;
-
-    @Mixin
-    PathPatterns patterns = new PathPatterns();
-
-    @Option(names = "--outside-links", description = "Allow links that point outside the artifact.")
-    boolean outsideLinks;
+            names = {"-v", "--verbose"},
+            description = "Also show each peer, the transport, the id and the last byte.")
+    boolean verbose;
 
     @Mixin
     LimitOptions limits = new LimitOptions();
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        PeerName only = from == null ? null : Names.parse(from);
-        Integer percent = confirmAt == null ? null : (Integer) ConfirmedFetch.percent(confirmAt);
-        requireFitting();
-        requireSense();
-        patterns.filter();
+        options.validate();
+        requireCompatibleOptions();
+        limits.requireSense();
+        Destination destination = Destination.of(surroundings(), into, outputPath);
+        GetQueue.Transfer transfer = transfer(destination);
+        if (operands.size() > 1) requireFitForSeveral(destination);
         limits.requireNoAgent(home());
         try {
-            return Farewell.before(() -> fetch(only, percent));
+            return Farewell.before(() -> get(destination, transfer));
         } catch (InterruptedException e) {
             throw new CommandFailure(
-                    ExitStatus.INTERRUPTED,
-                    "interrupted",
-                    "interrupted",
-                    null,
-                    "the same command goes on where it stopped; what came is kept");
+                    ExitStatus.INTERRUPTED, "interrupted", "interrupted", null, "run the same command again to resume");
         }
     }
 
-    private ExitStatus fetch(PeerName only, Integer percent) throws IOException, AgentException, InterruptedException {
-        ArtifactLookup artifacts = new ArtifactLookup(invocation());
-        Wanted wanted = switch (artifacts.interpret(file, () -> find(only))) {
-            case ArtifactLookup.Meaning.File(ContentResolver.Found found) -> wantedFile(found);
-            case ArtifactLookup.Meaning.Artifact(Reference reference) -> wantedArtifact(artifacts, reference, only);
-        };
-        if (background) return begin(wanted);
-        FetchingAgent agents = new FetchingAgent(invocation(), limits);
-        if (isStreamed()) {
-            StandardOutput out = new StandardOutput(surroundings().out());
-            FetchLines.toNotes(output(), file, agents.call(agent -> stream(agent, wanted.request(agent), out)));
-            return ExitStatus.OK;
-        }
-        AgentReporter reporter = new AgentReporter(output());
-        FetchReport report = percent == null
-                ? agents.call(agent -> agent.fetch(wanted.request(agent), reporter))
-                : agents.call(agent -> new ConfirmedFetch(this, agent, reporter).run(wanted.request(agent), percent));
-        output().progress("");
-        FetchLines.toAnswer(output(), report);
-        return ExitStatus.OK;
+    private void requireCompatibleOptions() {
+        boolean isStdout = "-".equals(outputPath);
+        refuseIf(isStdout && options.chunks != null, "-o -", "--chunks");
+        refuseIf(isStdout && output().isJson(), "-o -", "--json");
+        refuseIf(isStdout && confirmAt != null, "-o -", "--confirm-at");
+        refuseIf(isStdout && background, "-o -", "--background");
+        refuseIf(isStdout && seed, "-o -", "--seed");
+        refuseIf(background && confirmAt != null, "--background", "--confirm-at");
     }
 
-    private Wanted wantedFile(ContentResolver.Found found) throws IOException, AgentException {
-        if (!patterns.filter().selectsAll()) {
+    private void requireFitForSeveral(Destination destination) {
+        if (LOCAL_PATH.matcher(operands.getLast()).matches()) {
             throw CommandFailure.usage(
-                    "--include and --exclude select paths of an artifact, but " + file + " is an offered file",
-                    "leave them out");
+                    "unexpected path \"" + operands.getLast() + "\"",
+                    "to save there, write --into " + Advice.quoted(operands.getLast()));
         }
-        FetchRequest request = request(found);
-        return _ -> request;
+        if (destination.name() != null) {
+            throw CommandFailure.usage("-o names one file, but several were requested", "use --into DIR");
+        }
+        refuseIf(options.chunks != null, "--chunks", "several files");
+        refuseIf(confirmAt != null, "--confirm-at", "several files");
     }
 
-    private Wanted wantedArtifact(ArtifactLookup artifacts, Reference reference, PeerName only) throws IOException {
-        if (chunks != null) {
-            throw CommandFailure.usage(
-                    "--chunks applies to offered files, but " + file + " is an artifact",
-                    "select paths with --include or --exclude");
-        }
-        if (only != null) NamedPeer.require(invocation(), only);
-        String name = outputName == null || isStreamed() ? reference.name().value() : outputName;
-        String folder = folder().toString();
-        return new Wanted.Artifact(
-                artifacts,
-                reference,
-                version -> new FetchRequest(version.body(), name, folder, null, from, force, giveUpAfter, transport)
-                        .ofTree(TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks)));
+    private static void refuseIf(boolean conflicts, String one, String other) {
+        if (conflicts) throw CommandFailure.usage(one + " cannot be combined with " + other, "leave one of them out");
     }
 
-    /** Whether there is the one peer to be asked is told at once; whoever offers a file of that name is there. */
-    private ContentResolver.Found find(PeerName only) throws IOException {
-        ContentResolver.Found found;
-        try {
-            found = new ContentResolver(invocation()).resolve(file, only);
-        } catch (CommandFailure e) {
-            if (only != null && e.status() == ExitStatus.NOT_FOUND) NamedPeer.require(invocation(), only);
-            throw e;
-        }
-        if (only != null && !file.equals(found.name())) NamedPeer.require(invocation(), only);
-        return found;
-    }
-
-    private boolean isStreamed() {
-        return "-".equals(outputName);
-    }
-
-    private void requireFitting() {
-        if (isStreamed() && (chunks != null || output().isJson())) {
-            throw CommandFailure.usage(
-                    "-o - writes the whole file to standard output",
-                    "leave out " + (chunks != null ? "--chunks" : "--json"));
-        }
-        if (confirmAt != null && (isStreamed() || background)) {
-            throw CommandFailure.usage(
-                    "--confirm-at asks in the middle, which does not go with " + (background ? "--background" : "-o -"),
-                    "leave one of them out");
-        }
-        if (background && isStreamed()) {
-            throw CommandFailure.usage("-o - writes here, which does not go with --background", "give -o NAME");
-        }
-    }
-
-    /** What is wrong whatever the network answers is told before it is asked. */
-    private void requireSense() {
-        limits.requireSense();
-        if (giveUpAfter != null && giveUpAfter < 0) {
-            throw CommandFailure.usage(
-                    "--give-up-after: " + giveUpAfter + " is no time to wait", "a number of seconds, such as 60");
-        }
-        if (chunks != null) ChunkNumbers.requireWellFormed(List.of(chunks));
-        if (isStreamed()) return;
-        folder();
-        if (outputName != null) requireUsableName();
-    }
-
-    private void requireUsableName() {
-        // What the locale cannot read has become this character before the program sees it.
-        if (outputName.indexOf('\uFFFD') >= 0) {
-            throw refusedName("the name behind -o is no text: it has bytes that are no characters in your locale");
-        }
-        try {
-            SafeFileName.chosen(outputName);
-        } catch (StoreException e) {
-            throw refusedName(e.getMessage());
-        }
-    }
-
-    private static CommandFailure refusedName(String what) {
-        return new CommandFailure(
-                ExitStatus.USAGE,
-                "name-refused",
-                what,
-                null,
-                "-o NAME is the file's name alone; --into DIR says in which folder");
-    }
-
-    private ExitStatus begin(Wanted wanted) throws IOException, AgentException, InterruptedException {
-        AgentService agent = BackgroundAgent.runningOrStarted(invocation(), limits);
-        FetchRequest request = wanted.request(agent);
-        DownloadsService downloads = agent.downloads();
-        boolean isRunning = downloads.list().stream().anyMatch(listed -> isRunning(listed, request));
-        DownloadStatus begun = downloads.begin(request);
-        if (begun.state().equals(DownloadStatus.PAUSED)) {
-            output().note(begun.name() + " is paused; \"fileswarm resume\" goes on with it");
-        } else {
-            output().done((isRunning ? "already fetching " : "fetching ") + begun.name() + " into " + begun.folder()
-                    + "; \"fileswarm downloads\" shows how far");
-        }
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("background", true);
-        fields.put("alreadyRunning", isRunning);
-        fields.put("name", begun.name());
-        fields.put("folder", begun.folder());
-        fields.put("content", begun.content());
-        output().result(fields);
-        return ExitStatus.OK;
-    }
-
-    private static boolean isRunning(DownloadStatus listed, FetchRequest request) {
-        return listed.state().equals(DownloadStatus.RUNNING)
-                && listed.name().equals(request.fileName())
-                && listed.folder().equals(request.folder());
-    }
-
-    private FetchReport stream(AgentService agent, FetchRequest request, StandardOutput out)
+    private ExitStatus get(Destination destination, GetQueue.Transfer transfer)
             throws IOException, AgentException, InterruptedException {
+        FailuresAmongMany failures = new FailuresAmongMany(invocation());
+        Operands.Resolved resolved = Operands.resolve(operands, invocation(), options, destination, failures);
+        if (resolved.wanted().size() > 1) requireFitForSeveral(destination);
+        if (resolved.wanted().isEmpty()) failures.endIfAny();
 
-        out.beginAnew();
-        try {
-            FetchReport report = agent.stream(request, out, new AgentReporter(output()));
-            out.flush();
-            return report;
-        } catch (IOException | AgentException e) {
-            output().requireWritten(); // whatever it is told as, this is the reason
-            throw e;
-        }
+        List<GetResult> results = new ArrayList<>();
+        Consumer<GetResult> onResult = result -> {
+            output().progress("");
+            results.add(result);
+            if (!resolved.isBatch()) return;
+            result.print(output());
+            output().event("file", result.fields());
+        };
+        runThroughAgent(new GetQueue(resolved.wanted(), destination, transfer, onResult, failures));
+
+        if (!results.isEmpty() && !background && !destination.isStdout()) noteSeeding();
+        failures.endIfAny();
+        if (!resolved.isBatch()) results.getFirst().print(output());
+        output().result(
+                        resolved.isBatch()
+                                ? Map.of("count", results.size())
+                                : results.getFirst().fields());
+        return ExitStatus.OK;
     }
 
-    private FetchRequest request(ContentResolver.Found found) throws IOException {
-        List<Integer> wanted = chunks == null
-                ? null
-                : ChunkNumbers.parse(List.of(chunks), found.content()).stream()
-                        .map(ChunkIndex::value)
-                        .toList();
-        return new FetchRequest(
-                found.content().toString(),
-                name(found),
-                folder().toString(),
-                wanted,
-                from,
-                force,
-                giveUpAfter,
-                transport);
+    private void runThroughAgent(GetQueue queue) throws IOException, AgentException, InterruptedException {
+        FetchingAgent.Call<Boolean> call = agent -> {
+            if (seed) agent.downloads().keepSeeding();
+            queue.runAll(agent);
+            return true;
+        };
+        if (background) {
+            call.make(BackgroundAgent.runningOrStarted(invocation(), limits));
+            return;
+        }
+        // Started first, so that the peers which fetch from this one keep their connections when the command exits.
+        if (seed) BackgroundAgent.runningOrStarted(invocation(), limits);
+        new FetchingAgent(invocation(), limits).call(call);
     }
 
-    private Path folder() {
-        Path wanted = surroundings().resolve(into == null ? Path.of("") : into);
-        if (!Files.isDirectory(wanted)) {
-            throw CommandFailure.notFound("no-such-folder", "there is no folder " + wanted, "make it, or check --into");
-        }
-        return wanted;
+    private void noteSeeding() throws IOException {
+        boolean isSeeding = BackgroundAgent.running(home()).isPresent();
+        output().note(
+                        isSeeding
+                                ? "seeding while the agent runs; see \"fileswarm shares\""
+                                : "not seeding; add --seed to serve it to other peers");
     }
 
-    /** A name that was typed is meant; any other was chosen by somebody else. */
-    private String name(ContentResolver.Found found) throws IOException {
-        if (isStreamed()) return "stream";
-        if (outputName != null) return outputName;
-        if (file.equals(found.name())) return file;
-        PeerName only = from == null ? null : Names.parse(from);
-        String theirs = new ContentResolver(invocation()).nameOf(found, only);
-        try {
-            return SafeFileName.foreign(theirs);
-        } catch (StoreException e) {
-            throw CommandFailure.failed("name-refused", e.getMessage(), null, "say what to call it: -o NAME");
-        }
+    private GetQueue.Transfer transfer(Destination destination) {
+        if (background) return GetCommand::start;
+        if (destination.isStdout())
+            return new StdoutTransfer(this, verbose || !surroundings().errIsTerminal());
+        if (confirmAt == null)
+            return (agent, request) -> saved(request, agent.fetch(request, new AgentReporter(output())));
+        int percent = ConfirmedFetch.percent(confirmAt);
+        return (agent, request) ->
+                saved(request, new ConfirmedFetch(this, agent, new AgentReporter(output())).run(request, percent));
+    }
+
+    private GetResult saved(FetchRequest request, FetchReport report) {
+        Path here = surroundings().workingFolder();
+        Path shown = request.target().startsWith(here) ? here.relativize(request.target()) : request.target();
+        return new GetResult.Saved(shown.toString(), report, verbose || confirmAt != null);
+    }
+
+    private static GetResult start(AgentService agent, FetchRequest request) throws IOException, AgentException {
+        boolean wasRunning = agent.downloads().list().stream()
+                .anyMatch(listed -> listed.state().equals(DownloadStatus.RUNNING)
+                        && listed.name().equals(request.fileName())
+                        && listed.folder().equals(request.folder()));
+        return new GetResult.Started(agent.downloads().begin(request), wasRunning);
     }
 }

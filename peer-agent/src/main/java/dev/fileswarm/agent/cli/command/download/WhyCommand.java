@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -8,13 +8,11 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.download.job.StoredDownloads;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.BoundLines;
 import dev.fileswarm.agent.service.WhyReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
@@ -41,10 +39,8 @@ public final class WhyCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<String> chosen = files.stream().map(surroundings()::absoluteIfPath).toList();
-        Optional<AgentService> agent = BackgroundAgent.running(home());
-        List<WhyReport> reports = agent.isPresent()
-                ? agent.get().downloads().why(chosen)
-                : StoredDownloads.why(home().storeFolder(), chosen);
+        List<WhyReport> reports = HomeState.read(
+                home(), agent -> agent.downloads().why(chosen), store -> StoredDownloads.why(store, chosen));
         if (reports.isEmpty()) output().done("no downloads");
         reports.forEach(this::show);
         output().result(Map.of("count", reports.size()));

@@ -59,14 +59,16 @@ class ConfirmedFetchTest {
     @Test
     void the_figures_are_what_is_here_whatever_the_share() {
         assertThat(get("0%", "no").err())
-                .contains("a.bin: 0 % is here, 0 of 4 chunks", "stopped a.bin at 0 %", "nothing was fetched");
-        assertThat(get("50%", "no").err()).contains("a.bin: 50 % is here, 2 of 4 chunks", "stopped a.bin at 50 %");
+                .contains("a.bin: 0 % downloaded, 0 of 4 chunks", "stopped a.bin at 0 %", "nothing was downloaded");
+        assertThat(get("50%", "no").err()).contains("a.bin: 50 % downloaded, 2 of 4 chunks", "stopped a.bin at 50 %");
 
         for (String passed : new String[] {"0%", "10%"}) {
             var ran = get(passed, "no");
             assertThat(ran.status()).isEqualTo(130);
             assertThat(ran.err())
-                    .contains("a.bin: 50 % is here, 2 of 4 chunks", "stopped a.bin at 50 %", "what came is kept");
+                    .contains(
+                            "a.bin: 50 % downloaded, 2 of 4 chunks",
+                            "stopped a.bin at 50 %", "the partial data is kept");
         }
         assertThat(get("10%", "yes").out()).contains("a.bin: 100 %");
         assertThat(into.resolve("a.bin")).hasSize(SIZE_BYTES);
@@ -88,6 +90,6 @@ class ConfirmedFetchTest {
         assertThat(ran.status()).isEqualTo(130);
         assertThat(ran.err().lines())
                 .allMatch(line -> line.startsWith("{\"type\":"))
-                .anyMatch(line -> line.startsWith("{\"type\":\"question\",\"message\":\"a.bin: 50 % is here"));
+                .anyMatch(line -> line.startsWith("{\"type\":\"question\",\"message\":\"a.bin: 50 % downloaded"));
     }
 }

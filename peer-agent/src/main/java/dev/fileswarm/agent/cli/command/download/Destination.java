@@ -1,0 +1,90 @@
+package dev.fileswarm.agent.cli.command.download;
+
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.cli.values.MissingPath;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.store.SafeFileName;
+import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.store.Umask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where {@code get} saves, according to {@code --into} and {@code -o}.
+ *
+ * @param folder absolute; may not exist yet
+ * @param name the name given with {@code -o}; null if each download keeps its own
+ * @param isStdout whether the data goes to standard output, so that the folder and name do not apply
+ */
+@NullMarked
+record Destination(Path folder, @Nullable String name, boolean isStdout) {
+    /** Fails if the options cannot name a destination. Creates nothing. */
+    static Destination of(Surroundings surroundings, @Nullable Path into, @Nullable String output) {
+        Path base = surroundings.resolve(into == null ? Path.of("") : into);
+        if ("-".equals(output)) return new Destination(base, null, /* isStdout= */ true);
+        if (output == null) return onDisk(base, null);
+        if (into != null && output.startsWith("/")) {
+            throw CommandFailure.usage(
+                    "an absolute path for -o cannot be combined with --into",
+                    "leave out --into, or make the path relative");
+        }
+        if (MissingPath.isUndecodable(output)) throw invalidOutput("the path given for -o is not valid UTF-8");
+        if (output.chars().anyMatch(Character::isISOControl))
+            throw invalidOutput("the path given for -o contains control characters");
+        Path path = base.resolve(output).normalize();
+        String last = output.substring(output.lastIndexOf('/') + 1);
+        if (output.endsWith("/") || last.equals(".") || last.equals("..")) return onDisk(path, null);
+        try {
+            SafeFileName.chosen(last);
+        } catch (StoreException e) {
+            throw invalidOutput(e.problem());
+        }
+        return onDisk(Objects.requireNonNull(path.getParent()), last);
+    }
+
+    private static Destination onDisk(Path folder, @Nullable String name) {
+        Path existing = folder;
+        while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS))
+            existing = Objects.requireNonNull(existing.getParent());
+        if (!Files.isDirectory(existing)) {
+            throw CommandFailure.notFound("no-such-folder", existing + " is not a folder", "choose another folder");
+        }
+        Optional<CommandFailure> undecodable = MissingPath.undecodable(folder, "no-such-folder");
+        if (undecodable.isPresent() && !existing.equals(folder)) throw undecodable.get();
+        return new Destination(folder, name, /* isStdout= */ false);
+    }
+
+    private static CommandFailure invalidOutput(String message) {
+        return new CommandFailure(ExitStatus.USAGE, "name-refused", message, null, "choose another name for -o");
+    }
+
+    /** Creates the folder if it is missing, and returns the request with the umask of this command. */
+    FetchRequest prepare(FetchRequest request) throws StoreException {
+        if (isStdout) return request;
+        requireNoSpecialFile(request.target());
+        try {
+            if (!Files.isDirectory(folder)) Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw StoreException.of(e, "create", folder);
+        }
+        return Umask.effectiveIn(folder).map(request::withUmask).orElse(request);
+    }
+
+    /** A download is renamed to its target, which with {@code --force} would destroy {@code /dev/null}. */
+    private static void requireNoSpecialFile(Path target) {
+        if (!Files.exists(target) || Files.isRegularFile(target) || Files.isDirectory(target)) return;
+        throw CommandFailure.failed(
+                "file-exists",
+                "cannot save to " + target,
+                "it is a device, a pipe or a socket",
+                "use -o - and redirect standard output");
+    }
+}

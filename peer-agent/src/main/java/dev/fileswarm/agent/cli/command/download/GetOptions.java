@@ -1,0 +1,85 @@
+package dev.fileswarm.agent.cli.command.download;
+
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.values.ChunkNumbers;
+import dev.fileswarm.agent.cli.values.Names;
+import dev.fileswarm.agent.cli.values.PathPatterns;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.transfer.TransportChoice;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of {@code get} that apply to each of its downloads. */
+@NullMarked
+final class GetOptions {
+    @Option(names = "--from", paramLabel = "NAME", description = "Download from this peer only.")
+    @Nullable
+    String from;
+
+    @Option(names = "--chunks", paramLabel = "LIST", description = "Download only these chunks, such as 0,2,5-9.")
+    @Nullable
+    String chunks;
+
+    @Option(names = "--force", description = "Overwrite an existing file; in a folder, only the artifact's own paths.")
+    boolean force;
+
+    @Option(
+            names = "--give-up-after",
+            paramLabel = "SECONDS",
+            description = "Fail after this long without a source (default: keep waiting).")
+    @Nullable
+    Long giveUpAfter;
+
+    @Option(names = "--transport", paramLabel = "auto|tcp|udp", description = "Transport for the data (default: auto).")
+    @Nullable
+    TransportChoice transport;
+
+    @Mixin
+    PathPatterns patterns = new PathPatterns();
+
+    @Option(names = "--outside-links", description = "Allow links that point outside the artifact.")
+    boolean outsideLinks;
+
+    /** Fails on values that are wrong whatever the tracker answers. */
+    void validate() throws AgentException {
+        onlyPeer();
+        if (giveUpAfter != null && giveUpAfter < 0) {
+            throw CommandFailure.usage(
+                    "invalid value " + giveUpAfter + " for --give-up-after", "give a number of seconds, such as 60");
+        }
+        if (chunks != null) ChunkNumbers.requireWellFormed(List.of(chunks));
+        patterns.filter();
+    }
+
+    @Nullable
+    PeerName onlyPeer() {
+        return from == null ? null : Names.parse(from);
+    }
+
+    /** Returns the request for an offered file. */
+    FetchRequest request(ContentId content, Path folder, String name) {
+        List<Integer> numbers = chunks == null
+                ? null
+                : ChunkNumbers.parse(List.of(chunks), content).stream()
+                        .map(ChunkIndex::value)
+                        .toList();
+        return new FetchRequest(
+                content.toString(), name, folder.toString(), numbers, from, force, giveUpAfter, transport);
+    }
+
+    /** Returns the request for a version of an artifact. */
+    FetchRequest request(ArtifactVersion version, Path folder, String name) {
+        return new FetchRequest(version.body(), name, folder.toString(), null, from, force, giveUpAfter, transport)
+                .ofTree(TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks));
+    }
+}

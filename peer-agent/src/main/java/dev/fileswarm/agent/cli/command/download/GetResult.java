@@ -1,0 +1,79 @@
+package dev.fileswarm.agent.cli.command.download;
+
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.FetchReport;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** The result of one download of {@code get}. */
+@NullMarked
+sealed interface GetResult {
+    /** Prints the result as text. */
+    void print(Output output);
+
+    /** The fields of its JSON line. */
+    Map<String, Object> fields();
+
+    /**
+     * The download was saved.
+     *
+     * @param shownPath the target as the user would type it
+     * @param verbose whether a terminal gets the details too
+     */
+    record Saved(String shownPath, FetchReport report, boolean verbose) implements GetResult {
+        @Override
+        public void print(Output output) {
+            if (output.isForPerson() && !verbose) FetchLines.printSummary(output, shownPath, report);
+            else FetchLines.details(report.file(), report).forEach(output::line);
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            return RecordFields.of(report);
+        }
+    }
+
+    /** The download went to standard output, so the result goes to standard error. */
+    record Streamed(String name, FetchReport report, boolean verbose) implements GetResult {
+        @Override
+        public void print(Output output) {
+            if (verbose) FetchLines.details(name, report).forEach(output::note);
+            else output.note(FetchLines.summary(name, report));
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            return RecordFields.of(report);
+        }
+    }
+
+    /** The download was handed to the background agent. */
+    record Started(DownloadStatus download, boolean wasRunning) implements GetResult {
+        @Override
+        public void print(Output output) {
+            String what = download.name() + " into " + download.folder();
+            if (download.state().equals(DownloadStatus.PAUSED)) {
+                output.note(download.name() + " is paused; run \"fileswarm resume\" to continue");
+            } else {
+                output.done(output.wording(
+                        (wasRunning ? "already downloading " : "downloading ") + what + "; see \"fileswarm downloads\"",
+                        (wasRunning ? "already fetching " : "fetching ") + what
+                                + "; \"fileswarm downloads\" shows how far"));
+            }
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("background", true);
+            fields.put("alreadyRunning", wasRunning);
+            fields.put("name", download.name());
+            fields.put("folder", download.folder());
+            fields.put("content", download.content());
+            return fields;
+        }
+    }
+}

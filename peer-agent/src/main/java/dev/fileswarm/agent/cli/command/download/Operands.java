@@ -1,0 +1,198 @@
+package dev.fileswarm.agent.cli.command.download;
+
+import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.access.ContentResolver;
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.NamedPeer;
+import dev.fileswarm.agent.cli.access.OfferPages;
+import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FileRow;
+import dev.fileswarm.agent.store.SafeFileName;
+import dev.fileswarm.agent.store.Spellings;
+import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.tracker.OfferFilter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the operands of {@code get}: names, ids, patterns and artifacts. */
+@NullMarked
+final class Operands {
+    private final Invocation invocation;
+    private final GetOptions options;
+    private final Destination destination;
+    private final FailuresAmongMany failures;
+    private final ContentResolver files;
+    private final ArtifactLookup artifacts;
+    private final @Nullable PeerName onlyPeer;
+    private final List<Wanted> wanted = new ArrayList<>();
+    private boolean hasPattern;
+    private @Nullable List<FileRow> onlineOffers;
+
+    /**
+     * The downloads that the operands ask for.
+     *
+     * @param isBatch whether there are several operands or a pattern, however many files that comes to
+     */
+    record Resolved(List<Wanted> wanted, boolean isBatch) {}
+
+    private Operands(Invocation invocation, GetOptions options, Destination destination, FailuresAmongMany failures) {
+        this.invocation = invocation;
+        this.options = options;
+        this.destination = destination;
+        this.failures = failures;
+        this.files = new ContentResolver(invocation);
+        this.artifacts = new ArtifactLookup(invocation);
+        this.onlyPeer = options.onlyPeer();
+    }
+
+    /** Resolves all operands. Those that are unknown or ambiguous are added to {@code failures}. */
+    static Resolved resolve(
+            List<String> texts,
+            Invocation invocation,
+            GetOptions options,
+            Destination destination,
+            FailuresAmongMany failures)
+            throws IOException, AgentException {
+        Operands operands = new Operands(invocation, options, destination, failures);
+        for (String text : new LinkedHashSet<>(texts)) operands.attempt(() -> operands.add(text));
+        return new Resolved(List.copyOf(operands.wanted), texts.size() > 1 || operands.hasPattern);
+    }
+
+    private interface Step {
+        void run() throws IOException, AgentException;
+    }
+
+    private void attempt(Step step) throws IOException, AgentException {
+        try {
+            step.run();
+        } catch (CommandFailure e) {
+            if (e.status() != ExitStatus.NOT_FOUND && e.status() != ExitStatus.FAILED) throw e;
+            failures.add(e);
+        }
+    }
+
+    /** A file may have wildcards in its name, so an exact name comes before a pattern. */
+    private void add(String text) throws IOException, AgentException {
+        ArtifactLookup.Meaning meaning;
+        try {
+            meaning = artifacts.interpret(text, () -> find(text));
+        } catch (CommandFailure e) {
+            Optional<NamePattern> pattern = NamePattern.parse(text);
+            if (e.status() != ExitStatus.NOT_FOUND || pattern.isEmpty()) throw e;
+            addMatches(text, pattern.get());
+            return;
+        }
+        switch (meaning) {
+            case ArtifactLookup.Meaning.File(ContentResolver.Found found) ->
+                addFile(text, found.content(), nameFor(text, found));
+            case ArtifactLookup.Meaning.Artifact(Reference reference) -> addArtifact(text, reference);
+        }
+    }
+
+    private ContentResolver.Found find(String text) throws IOException {
+        ContentResolver.Found found;
+        try {
+            found = files.resolve(text, onlyPeer);
+        } catch (CommandFailure e) {
+            if (e.status() == ExitStatus.NOT_FOUND) requireOnlyPeer();
+            throw e;
+        }
+        if (!isByName(text, found)) requireOnlyPeer(); // a match by name proves that the peer exists
+        return found;
+    }
+
+    private void requireOnlyPeer() throws IOException {
+        if (onlyPeer != null) NamedPeer.require(invocation, onlyPeer);
+    }
+
+    private static boolean isByName(String text, ContentResolver.Found found) {
+        return found.name() != null && Spellings.of(text).contains(found.name());
+    }
+
+    /** A name is used as typed. Only a download by id takes a name that another peer has chosen. */
+    private String nameFor(String text, ContentResolver.Found found) throws IOException {
+        if (destination.name() != null) return destination.name();
+        if (destination.isStdout() || isByName(text, found)) return text;
+        return requireSafe(files.nameOf(found, onlyPeer));
+    }
+
+    private static String requireSafe(String foreignName) {
+        try {
+            return SafeFileName.foreign(foreignName);
+        } catch (StoreException e) {
+            throw CommandFailure.failed("name-refused", e.problem(), null, "choose a name with -o NAME");
+        }
+    }
+
+    /** Matches only the offers of online peers, so that the command does not wait for a file that {@code list} omits. */
+    private void addMatches(String text, NamePattern pattern) throws IOException, AgentException {
+        hasPattern = true;
+        if (onlineOffers == null) {
+            OfferFilter filter = OfferFilter.named(null, onlyPeer).onlyOnline();
+            onlineOffers = OfferPages.read(invocation.member(), filter, Integer.MAX_VALUE)
+                    .rows();
+        }
+        Map<String, Set<ContentId>> matches = new TreeMap<>();
+        for (FileRow offer : onlineOffers) {
+            if (pattern.matches(offer.name()))
+                matches.computeIfAbsent(offer.name(), _ -> new HashSet<>()).add(offer.contentId());
+        }
+        if (matches.isEmpty()) {
+            throw CommandFailure.notFound(
+                    "file-not-found",
+                    "no offered file matches \"" + text + "\"",
+                    "fileswarm list shows the offered files");
+        }
+        for (Map.Entry<String, Set<ContentId>> match : matches.entrySet()) {
+            attempt(() -> addMatch(match.getKey(), match.getValue()));
+        }
+    }
+
+    private void addMatch(String name, Set<ContentId> contents) throws IOException, AgentException {
+        // For several contents, the resolver fails with the list of candidates.
+        ContentId content = contents.size() == 1
+                ? contents.iterator().next()
+                : files.resolve(name, onlyPeer).content();
+        addFile(name, content, destination.name() != null ? destination.name() : requireSafe(name));
+    }
+
+    private void addFile(String text, ContentId content, String name) throws AgentException {
+        if (!options.patterns.filter().selectsAll()) {
+            throw CommandFailure.usage(
+                    "--include and --exclude apply to artifacts, but " + text + " is an offered file",
+                    "leave them out");
+        }
+        FetchRequest request = options.request(content, destination.folder(), name);
+        wanted.add(_ -> request);
+    }
+
+    private void addArtifact(String text, Reference reference) throws IOException {
+        if (options.chunks != null) {
+            throw CommandFailure.usage(
+                    "--chunks applies to offered files, but " + text + " is an artifact",
+                    "select paths with --include or --exclude");
+        }
+        requireOnlyPeer();
+        String name =
+                Objects.requireNonNullElse(destination.name(), reference.name().value());
+        wanted.add(new Wanted.Artifact(
+                artifacts, reference, version -> options.request(version, destination.folder(), name)));
+    }
+}
