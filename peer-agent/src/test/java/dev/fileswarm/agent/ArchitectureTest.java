@@ -206,6 +206,7 @@ class ArchitectureTest {
             topic("search", "tree", "shell", "people"),
             topic("people", "shell"),
             topic("help"),
+            topic("service"),
             topic("shell", "cli.command.download", "cli.command.people", "shell", "store"));
 
     /** Compares files' times with now, which is no input of hashing but a guard around it. */

@@ -1,0 +1,110 @@
+package dev.fileswarm.agent.cli.command.service;
+
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Implements {@code --system}: runs a command as the system service's account. Running it as root would leave files in
+ * the service's home that the service cannot open.
+ */
+public final class SystemAccount {
+    static final String UNIT = "fileswarm-agent.service";
+    static final Path HOME = Path.of("/var/lib/fileswarm");
+
+    private static final String NAME = "fileswarm";
+    private static final String OPTION = "--system";
+
+    /** The account can read its processes' environment, so root's other variables are withheld. */
+    private static final Set<String> PASSED_VARIABLES =
+            Set.of("PATH", "TERM", "COLUMNS", "NO_COLOR", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "FILESWARM_JAVA_OPTS");
+
+    private SystemAccount() {}
+
+    /** Returns whether the parsed command runs as the account. The service command stays with root, to manage the unit. */
+    public static boolean runs(ParseResult parsed) {
+        return parsed.hasSubcommand()
+                && !parsed.subcommand().commandSpec().name().equals("service");
+    }
+
+    /** Runs the command line again as the account, on this process's standard streams, and returns its exit status. */
+    public static int execute(ParseResult parsed, GlobalOptions options, Surroundings surroundings) {
+        try {
+            return run(parsed.originalArgs(), options, surroundings);
+        } catch (CommandFailure | IOException | InterruptedException e) {
+            throw new ExecutionException(parsed.commandSpec().commandLine(), e.toString(), e);
+        }
+    }
+
+    private static int run(List<String> arguments, GlobalOptions options, Surroundings surroundings)
+            throws IOException, InterruptedException {
+        Installation installation = Installation.of(System.getProperties());
+        SystemTools tools = new SystemTools(surroundings.environment());
+        requireUsable(tools, options);
+        Process command = relay(tools, installation, arguments).inheritIO().start();
+        // The command decides when to end. Ctrl-C reaches it from the terminal, and SIGTERM is forwarded.
+        Thread forward = new Thread(() -> terminate(command), "stop the system account's command");
+        Runtime.getRuntime().addShutdownHook(forward);
+        return command.waitFor();
+    }
+
+    /** Fails unless root asks, for the service's own home, on a machine that has the account. */
+    static void requireUsable(SystemTools tools, GlobalOptions options) throws IOException, InterruptedException {
+        if (options.home != null || options.as != null) {
+            throw CommandFailure.usage(
+                    "--system cannot be combined with --home or --as", "leave them out; the service's home is " + HOME);
+        }
+        if (!tools.userId().equals("0")) {
+            throw CommandFailure.notAllowed("root-required", "--system needs root", null, "run this command with sudo");
+        }
+        if (!tools.run("id", List.of(NAME)).isOk()) {
+            throw CommandFailure.notFound(
+                    "no-service",
+                    "the system service is not set up: there is no account \"" + NAME + "\"",
+                    "install the .deb, or run the tracker's install line with --system");
+        }
+    }
+
+    static ProcessBuilder relay(SystemTools tools, Installation installation, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                tools.require("setpriv").toString(),
+                "--reuid=" + NAME,
+                "--regid=" + NAME,
+                "--init-groups",
+                "--no-new-privs",
+                installation.launcher().toString()));
+        List<String> forwarded = new ArrayList<>(arguments);
+        forwarded.remove(OPTION);
+        command.addAll(forwarded);
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().clear();
+        builder.environment().putAll(environment(tools.environment(), installation));
+        return builder;
+    }
+
+    private static Map<String, String> environment(Map<String, String> ofRoot, Installation installation) {
+        Map<String, String> environment = new HashMap<>(ofRoot);
+        environment.keySet().retainAll(PASSED_VARIABLES);
+        environment.put("USER", NAME);
+        environment.put("HOME", HOME.toString());
+        environment.put("FILESWARM_HOME", HOME.toString());
+        environment.put("FILESWARM_SERVICE", UNIT);
+        environment.put("FILESWARM_JAVA_HOME", installation.javaHome().toString());
+        environment.put("FILESWARM_NO_BUILD", "1");
+        return environment;
+    }
+
+    private static void terminate(Process command) {
+        command.destroy();
+        command.onExit().join();
+    }
+}

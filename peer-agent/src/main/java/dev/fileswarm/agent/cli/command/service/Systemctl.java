@@ -1,0 +1,98 @@
+package dev.fileswarm.agent.cli.command.service;
+
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Controls one unit of the system's or the user's service manager. */
+final class Systemctl {
+    private final SystemTools tools;
+    private final List<String> scope;
+    private final String unit;
+
+    private Systemctl(SystemTools tools, List<String> scope, String unit) {
+        if (tools.find("systemctl").isEmpty()) throw noSystemd("systemctl is not on the PATH");
+        this.tools = tools;
+        this.scope = scope;
+        this.unit = unit;
+    }
+
+    static Systemctl ofSystem(SystemTools tools, String unit) {
+        return new Systemctl(tools, List.of(), unit);
+    }
+
+    /** systemctl finds the user's manager through XDG_RUNTIME_DIR, which su, sudo and cron do not set. */
+    static Systemctl ofUser(SystemTools tools, String unit) throws IOException, InterruptedException {
+        return new Systemctl(
+                tools.withDefault("XDG_RUNTIME_DIR", "/run/user/" + tools.userId()), List.of("--user"), unit);
+    }
+
+    static CommandFailure noSystemd(String why) {
+        return CommandFailure.failed(
+                "no-systemd",
+                "a service needs systemd",
+                why,
+                "have this machine's own service manager run: fileswarm peer");
+    }
+
+    /** Returns whether the machine runs systemd. In a chroot or an image build it does not, yet units can be enabled. */
+    boolean isBooted() throws IOException, InterruptedException {
+        return !tools.run("systemctl", List.of("is-system-running")).output().endsWith("offline");
+    }
+
+    boolean isReachable() throws IOException, InterruptedException {
+        return query("show", "--property=Version").isOk();
+    }
+
+    boolean isEnabled() throws IOException, InterruptedException {
+        return query("is-enabled", unit).isOk();
+    }
+
+    /** Returns systemd's word for the unit's state, such as active, activating or failed. */
+    String state() throws IOException, InterruptedException {
+        return isBooted() ? require("show", "--property=ActiveState", "--value", unit) : "inactive";
+    }
+
+    boolean isActive() throws IOException, InterruptedException {
+        return state().equals("active");
+    }
+
+    void reload() throws IOException, InterruptedException {
+        if (isBooted()) require("daemon-reload");
+    }
+
+    void enable() throws IOException, InterruptedException {
+        require("enable", unit);
+    }
+
+    void disable() throws IOException, InterruptedException {
+        require("disable", unit);
+    }
+
+    void start() throws IOException, InterruptedException {
+        require("start", unit);
+    }
+
+    void stop() throws IOException, InterruptedException {
+        if (isBooted()) require("stop", unit);
+    }
+
+    /** Returns the command that shows the unit's log. */
+    String logCommand() {
+        return "journalctl " + (scope.isEmpty() ? "--unit " : "--user-unit ") + unit;
+    }
+
+    private String require(String... arguments) throws IOException, InterruptedException {
+        SystemTools.Result result = query(arguments);
+        if (result.isOk()) return result.output();
+        throw CommandFailure.failed(
+                "service-failed", "systemctl " + arguments[0] + " failed", result.output(), logCommand());
+    }
+
+    private SystemTools.Result query(String... arguments) throws IOException, InterruptedException {
+        List<String> all = new ArrayList<>(scope);
+        all.addAll(List.of(arguments));
+        return tools.run("systemctl", all);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.fileswarm.agent.cli.command.service;
+
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.text.Printable;
+import java.nio.file.Path;
+
+/** Quotes values for unit files, so that systemd expands nothing in them. See systemd.syntax(7) and systemd.service(5). */
+final class UnitSyntax {
+    private UnitSyntax() {}
+
+    /** Quotes the first word of ExecStart, in which systemd accepts fewer characters than in the arguments. */
+    static String program(Path program) {
+        String path = program.toString();
+        if (path.chars().anyMatch(character -> "\"'\\$".indexOf(character) >= 0)) {
+            throw unsupported(path, "a quote, backslash or dollar sign");
+        }
+        return quote(path);
+    }
+
+    static String argument(String argument) {
+        return quote(argument).replace("$", "$$");
+    }
+
+    /** Returns a whole Environment line. */
+    static String variable(String name, String value) {
+        return "Environment=" + quote(name + "=" + value) + "\n";
+    }
+
+    private static String quote(String text) {
+        if (text.chars().anyMatch(Character::isISOControl)) throw unsupported(text, "a control character");
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%") + '"';
+    }
+
+    private static CommandFailure unsupported(String path, String character) {
+        return CommandFailure.failed(
+                "unsupported-path",
+                "a service cannot use " + Printable.escaped(path),
+                "the path contains " + character,
+                "move or rename that folder");
+    }
+}

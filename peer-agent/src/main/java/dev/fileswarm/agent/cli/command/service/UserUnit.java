@@ -1,0 +1,93 @@
+package dev.fileswarm.agent.cli.command.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/** The agent of one home as a unit of its user's service manager. */
+record UserUnit(String name, Path file, Home home, Installation installation, SystemTools tools, Systemctl systemctl)
+        implements Unit {
+    private static final Duration MANAGER_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final int HASH_CHARACTERS = 8;
+
+    static UserUnit of(Surroundings surroundings, Home home, Installation installation)
+            throws IOException, InterruptedException {
+        SystemTools tools = new SystemTools(surroundings.environment());
+        String name = name(home, surroundings.userHome());
+        String configHome = surroundings.environment().getOrDefault("XDG_CONFIG_HOME", "");
+        Path config = configHome.startsWith("/")
+                ? Path.of(configHome)
+                : surroundings.userHome().resolve(".config");
+        Path file = config.resolve("systemd/user").resolve(name);
+        return new UserUnit(name, file, home, installation, tools, Systemctl.ofUser(tools, name));
+    }
+
+    /** Every home has its own unit. The default home's has the plain name. */
+    private static String name(Home home, Path userHome) {
+        if (home.folder().equals(userHome.resolve(".fileswarm"))) return SystemAccount.UNIT;
+        UUID hash = UUID.nameUUIDFromBytes(home.folder().toString().getBytes(UTF_8));
+        return "fileswarm-agent-" + hash.toString().substring(0, HASH_CHARACTERS) + ".service";
+    }
+
+    @Override
+    public boolean isProvided() {
+        return false;
+    }
+
+    @Override
+    public String definition() {
+        String arguments = home.words().stream().map(UnitSyntax::argument).collect(joining(" "));
+        return """
+                [Unit]
+                Description=Fileswarm agent
+
+                [Service]
+                ExecStart=%s peer %s
+                %sRestart=on-failure
+                RestartSec=5
+                # The JVM's exit status after SIGTERM.
+                SuccessExitStatus=143
+
+                [Install]
+                WantedBy=default.target
+                """.formatted(UnitSyntax.program(installation.launcher()), arguments, variables());
+    }
+
+    private String variables() {
+        String lines = UnitSyntax.variable("FILESWARM_JAVA_OPTS", "-Dfileswarm.log.level=INFO");
+        if (installation.packageFolder() == null) lines += UnitSyntax.variable("FILESWARM_NO_BUILD", "1");
+        return lines + installation.javaVariable();
+    }
+
+    /** Without lingering, a user's manager runs only while that user is logged in. */
+    @Override
+    public void enableManager() throws IOException, InterruptedException {
+        if (!systemctl.isBooted()) throw Systemctl.noSystemd("this machine was not booted with systemd");
+        String user = tools.userId();
+        boolean lingers = tools.run("loginctl", List.of("show-user", user, "--property=Linger", "--value"))
+                .output()
+                .equals("yes");
+        if (!lingers) enableLingering(user);
+        long deadlineNanos = System.nanoTime() + MANAGER_TIMEOUT.toNanos();
+        while (!systemctl.isReachable() && System.nanoTime() - deadlineNanos < 0) Thread.sleep(POLL_INTERVAL);
+    }
+
+    private void enableLingering(String user) throws IOException, InterruptedException {
+        SystemTools.Result result = tools.run("loginctl", List.of("--no-ask-password", "enable-linger", user));
+        if (result.isOk()) return;
+        throw CommandFailure.notAllowed(
+                "linger-refused",
+                "this account may not start services at boot",
+                result.output(),
+                "sudo loginctl enable-linger " + user);
+    }
+}

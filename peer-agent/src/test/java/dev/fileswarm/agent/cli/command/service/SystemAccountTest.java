@@ -1,0 +1,64 @@
+package dev.fileswarm.agent.cli.command.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fileswarm.agent.cli.process.GlobalOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SystemAccountTest {
+    private final GlobalOptions options = new GlobalOptions();
+    private FakeTools fakes;
+    private SystemTools tools;
+
+    @BeforeEach
+    void createTools(@TempDir Path folder) throws IOException {
+        fakes = new FakeTools(folder);
+        tools = new SystemTools(
+                Map.of("PATH", fakes.path(), "TERM", "xterm", "API_TOKEN", "secret", "FILESWARM_HOME", "/root/own"));
+    }
+
+    @Test
+    void the_command_runs_as_the_account_without_roots_variables() throws IOException {
+        Path setpriv = fakes.add("setpriv", "exit 0");
+        Installation installation = new Installation(Path.of("/opt/bin/fileswarm"), Path.of("/opt"), Path.of("/jre"));
+
+        ProcessBuilder relay =
+                SystemAccount.relay(tools, installation, List.of("--system", "broadcast", "try", "--system"));
+
+        assertThat(relay.command())
+                .startsWith(setpriv.toString(), "--reuid=fileswarm", "--regid=fileswarm")
+                .endsWith("/opt/bin/fileswarm", "broadcast", "try", "--system");
+        assertThat(relay.environment())
+                .containsEntry("FILESWARM_HOME", "/var/lib/fileswarm")
+                .containsEntry("TERM", "xterm")
+                .doesNotContainKey("API_TOKEN");
+    }
+
+    @Test
+    void an_ordinary_user_is_refused() throws IOException {
+        fakes.add("id", "echo 1000");
+
+        assertThatThrownBy(() -> SystemAccount.requireUsable(tools, options)).hasMessage("--system needs root");
+    }
+
+    @Test
+    void a_machine_without_the_account_is_told_so() throws IOException {
+        fakes.add("id", "[ $1 = -u ] && echo 0");
+
+        assertThatThrownBy(() -> SystemAccount.requireUsable(tools, options)).hasMessageContaining("is not set up");
+    }
+
+    @Test
+    void another_home_contradicts_the_option() {
+        options.home = Path.of("elsewhere");
+
+        assertThatThrownBy(() -> SystemAccount.requireUsable(tools, options)).hasMessageContaining("--home");
+    }
+}
