@@ -4,7 +4,7 @@
 
     <groupId>dev.fileswarm</groupId>
     <artifactId>fileswarm</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <packaging>pom</packaging>
     <name>Fileswarm</name>
     <description>Gets big files from some machines to many others inside one network.</description>
@@ -60,6 +60,7 @@
         <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
         <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
         <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
+        <license-maven-plugin.version>2.7.0</license-maven-plugin.version>
         <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
 
         <!-- Tests tagged "long" run under -Plong only. -->
@@ -292,6 +293,17 @@
                     <artifactId>exec-maven-plugin</artifactId>
                     <version>${exec-maven-plugin.version}</version>
                 </plugin>
+                <!-- Lists the bundled libraries and their licences for the packages. -->
+                <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>license-maven-plugin</artifactId>
+                    <version>${license-maven-plugin.version}</version>
+                    <configuration>
+                        <excludedScopes>test,provided</excludedScopes>
+                        <outputDirectory>${project.build.directory}</outputDirectory>
+                        <force>true</force>
+                    </configuration>
+                </plugin>
                 <plugin>
                     <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-maven-plugin</artifactId>
@@ -455,7 +467,7 @@
         <profile>
             <id>mongodb</id>
             <properties>
-                <test.mongodb.image>mongo:8</test.mongodb.image>
+                <test.mongodb.image>mongo:8.0</test.mongodb.image>
             </properties>
         </profile>
     </profiles>

@@ -4,17 +4,18 @@
     <parent>
         <groupId>dev.fileswarm</groupId>
         <artifactId>fileswarm</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.2.0</version>
     </parent>
     <artifactId>end-to-end</artifactId>
     <name>Fileswarm end-to-end tests</name>
     <description>Runs the packaged launcher as separate processes.</description>
 
     <properties>
+        <!-- The launcher under test. CI also names the one of an unpacked package. -->
+        <launcher.executable>${project.basedir}/../fileswarm</launcher.executable>
         <!-- The launcher command that runs before the first test. Training the start-up caches takes longer than it saves here. -->
         <launcher.preparation>unpack</launcher.preparation>
-        <!-- The tests start hundreds of JVMs that live for seconds. These options make each start cheaper.
-             Not -XX:TieredStopAtLevel=1: "get" reads that as the launcher's request to leave the download to another process. -->
+        <!-- The tests start hundreds of JVMs that live for seconds. These options make each start cheaper. -->
         <launcher.jvm.options>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</launcher.jvm.options>
         <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler.options>
     </properties>
@@ -74,10 +75,13 @@
                             </includes>
                             <systemPropertyVariables>
                                 <fileswarm.launcher>${project.basedir}/../fileswarm</fileswarm.launcher>
+                                <fileswarm.executable>${launcher.executable}</fileswarm.executable>
                                 <fileswarm.preparation>${launcher.preparation}</fileswarm.preparation>
                             </systemPropertyVariables>
                             <environmentVariables>
                                 <FILESWARM_JAVA_OPTS>${launcher.jvm.options}</FILESWARM_JAVA_OPTS>
+                                <FILESWARM_NO_TRAIN>1</FILESWARM_NO_TRAIN>
+                                <FILESWARM_CACHE_DIR>${project.basedir}/../target/cache</FILESWARM_CACHE_DIR>
                             </environmentVariables>
                         </configuration>
                     </execution>

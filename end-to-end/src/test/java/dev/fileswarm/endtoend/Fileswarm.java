@@ -18,7 +18,8 @@ final class Fileswarm {
     /** The longest wait for a command or for its effect. */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Path LAUNCHER = prepared(Path.of(System.getProperty("fileswarm.launcher")));
+    /** The checkout's launcher, or a package's. */
+    private static final Path LAUNCHER = prepared(Path.of(System.getProperty("fileswarm.executable")));
 
     private final Path home;
     private final List<String> prefix;

@@ -26,7 +26,10 @@ class LauncherTest {
     @BeforeEach
     void make_a_java_that_prints() throws IOException {
         Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        Files.writeString(java, """
+                #!/bin/sh
+                for word; do case $word in @*) cat "${word#@}" ;; *) printf '%s\\n' "$word" ;; esac; done
+                """);
         assertThat(java.toFile().setExecutable(true)).isTrue();
         Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.3\"\n");
         home = Files.createDirectory(folder.resolve("home"));
@@ -116,7 +119,8 @@ class LauncherTest {
         assertThat(maven.toFile().setExecutable(true)).isTrue();
 
         try (InputStream running = Files.newInputStream(jar)) {
-            String build = "cp \"$0\" FOLDER && PATH=FOLDER:$PATH && exec FOLDER/fileswarm build";
+            String build = "cd \"${0%/*}\" && cp --parents -r fileswarm build/programs.sh packaging/lib FOLDER"
+                    + " && PATH=FOLDER:$PATH && exec FOLDER/fileswarm build";
             fileswarm
                     .through("sh", "-c", build.replace("FOLDER", folder.toString()))
                     .run()

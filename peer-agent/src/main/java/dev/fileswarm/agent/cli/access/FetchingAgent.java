@@ -8,7 +8,6 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,6 +30,9 @@ public final class FetchingAgent {
     /** Agents that end under a download. */
     private static final int MAX_ENDED = 20;
 
+    /** The launcher sets this property for a JVM that is tuned for a quick start, and would download slowly. */
+    private static final String DELEGATE_DOWNLOADS = "fileswarm.delegateDownloads";
+
     private final Invocation invocation;
     private final LimitOptions limits;
 
@@ -46,7 +48,7 @@ public final class FetchingAgent {
     }
 
     public <T> T call(Call<T> call) throws IOException, AgentException, InterruptedException {
-        return call(call, isOnlyToAsk());
+        return call(call, Boolean.getBoolean(DELEGATE_DOWNLOADS));
     }
 
     /** Makes a call that moves few bytes, and so is not worth a second process where no agent runs. */
@@ -83,14 +85,6 @@ public final class FetchingAgent {
         }
     }
 
-    /**
-     * Whether the launcher gave this process no compiler that makes ciphers and hashes fast, since an agent was there to do the work.
-     * Without it a download takes ten times as long.
-     */
-    private static boolean isOnlyToAsk() {
-        return ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-XX:TieredStopAtLevel=1");
-    }
-
     /** Goes on where the agent that was asked first has ended. */
     private <T> T inBackgroundAgent(Call<T> call) throws IOException, AgentException, InterruptedException {
         AgentService agent = BackgroundAgent.runningOrStarted(invocation, limits);
@@ -120,7 +114,7 @@ public final class FetchingAgent {
                 null,
                 null,
                 limits,
-                line -> invocation.output().note(line))) {
+                _ -> {})) { // notices are not about this download, and the inbox keeps those that matter
             Door door = new Door(agent);
             try (door) {
                 agent.awaitOnline(ANSWER_LIMIT);

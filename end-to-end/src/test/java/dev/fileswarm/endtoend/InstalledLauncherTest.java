@@ -1,0 +1,211 @@
+package dev.fileswarm.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The launcher of the packages, with a Java that prints its arguments and a training that only writes the cache files. */
+class InstalledLauncherTest {
+    private static final Path PACKAGING =
+            Path.of(System.getProperty("fileswarm.launcher")).resolveSibling("packaging");
+    private static final String USES_CACHE = "-XX:AOTCache=";
+
+    private final Map<String, String> environment = new HashMap<>();
+    private Path home;
+    private Path top;
+    private Path launcher;
+    private Path agentJar;
+
+    @BeforeEach
+    void assemble_a_package(@TempDir Path folder) throws Exception {
+        home = folder.toRealPath();
+        top = Files.createDirectory(home.resolve("a package"));
+        Process copy = new ProcessBuilder("cp", "-R", "bin", "lib", top.toString())
+                .directory(PACKAGING.toFile())
+                .start();
+        assertThat(copy.waitFor()).isZero();
+        agentJar = write(top.resolve("lib/agent/fileswarm-agent.jar"), "");
+        write(top.resolve("lib/tracker/fileswarm-tracker.jar"), "");
+        installJava(top.resolve("runtime"));
+        script(top.resolve("lib/train"), """
+                echo trained >>"$HOME/trainings"
+                touch -r "$2" "$4/agent.aot" "$4/daemon.aot"
+                touch -r "$3" "$4/tracker.aot"
+                """);
+        launcher = top.resolve("bin/fileswarm");
+        environment.putAll(Map.of("HOME", home.toString(), "PATH", "/usr/bin:/bin", "FILESWARM_NO_TRAIN", "1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tracker", "list"})
+    void both_programs_learn_the_package_folder_through_symbolic_links(String command) throws Exception {
+        Path relative = Files.createSymbolicLink(home.resolve("relative"), home.relativize(launcher));
+        launcher = Files.createSymbolicLink(home.resolve("absolute"), relative);
+
+        assertThat(javaArguments(command, "two words", "*", ""))
+                .contains("-Dfileswarm.package=" + top)
+                .endsWith(command, "two words", "*", "");
+    }
+
+    @Test
+    void a_package_without_the_tracker_says_so() throws Exception {
+        Files.delete(top.resolve("lib/tracker/fileswarm-tracker.jar"));
+
+        assertThat(run("tracker").expect(1).out()).contains("has only the agent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Library/Java/JavaVirtualMachines/temurin-25.jdk/Contents/Home",
+                "brew/opt/openjdk@25/libexec/openjdk.jdk/Contents/Home"
+            })
+    void a_package_without_a_runtime_finds_the_jdks_of_a_mac(String jdk) throws Exception {
+        Files.move(
+                top.resolve("runtime"),
+                Files.createDirectories(home.resolve(jdk).getParent()).resolve("Home"));
+        environment.put("HOMEBREW_PREFIX", home.resolve("brew").toString());
+
+        assertThat(run("jdk").expect(0).out().strip())
+                .isEqualTo(home.resolve(jdk).toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tracker, 512m, 256", "tracker, 64g, 1024", "peer, 256m, 128", "peer, 64g, 256", "list, 64g, 256"})
+    void the_heap_fits_the_memory_limit(String command, String limit, long heapMib) throws Exception {
+        assertThat(jvmFlags(command, "-XX:MaxRAM=" + limit))
+                .containsPattern(" MaxHeapSize += " + (heapMib << 20) + " ");
+    }
+
+    @Test
+    void the_jvm_takes_no_machine_code_from_a_cache() throws Exception {
+        assertThat(jvmFlags("id", "")).containsPattern(" AOTAdapterCaching += false .*command line");
+    }
+
+    @Test
+    void a_bundled_cache_is_used_only_with_the_jar_that_it_was_trained_on() throws Exception {
+        Path cache = write(top.resolve("lib/cache/agent.aot"), "");
+        Files.setLastModifiedTime(cache, Files.getLastModifiedTime(agentJar));
+        assertThat(javaArguments("list")).contains(USES_CACHE + cache);
+
+        Files.setLastModifiedTime(agentJar, FileTime.fromMillis(0));
+        assertThat(javaArguments("list")).noneMatch(word -> word.startsWith(USES_CACHE));
+    }
+
+    @Test
+    void the_first_command_trains_in_the_background_without_waiting() throws Exception {
+        environment.remove("FILESWARM_NO_TRAIN");
+        Path train = top.resolve("lib/train");
+        script(
+                train,
+                "until [ -e \"$HOME/go\" ] || [ ! -d \"$HOME\" ]; do sleep 0.05; done\n" + Files.readString(train));
+
+        assertThat(javaArguments("list")).noneMatch(word -> word.startsWith(USES_CACHE));
+        assertThat(javaArguments("list")).noneMatch(word -> word.startsWith(USES_CACHE));
+        Files.createFile(home.resolve("go"));
+
+        await().until(() -> usesUserCache("tracker") && !isTraining());
+        assertThat(usesUserCache("list")).isTrue();
+        assertThat(home.resolve("trainings")).hasContent("trained");
+    }
+
+    @Test
+    void another_build_or_runtime_needs_its_own_caches() throws Exception {
+        run("train").expect(0);
+        assertThat(usesUserCache("list")).isTrue();
+
+        Files.setLastModifiedTime(agentJar, FileTime.fromMillis(0));
+        assertThat(usesUserCache("list")).isFalse();
+        run("train").expect(0);
+        assertThat(usesUserCache("list")).isTrue();
+
+        write(top.resolve("runtime/release"), "JAVA_VERSION=\"25.0.3\"\nOS_ARCH=\"aarch64\"\n");
+        assertThat(usesUserCache("list")).isFalse();
+    }
+
+    @Test
+    void an_unusable_cache_folder_does_not_disturb_a_command() throws Exception {
+        environment.remove("FILESWARM_NO_TRAIN");
+        environment.put("FILESWARM_CACHE_DIR", agentJar.resolve("below a file").toString());
+
+        assertThat(javaArguments("list")).startsWith("@" + top.resolve("lib/jvm/common.args"));
+        assertThat(run("train").expect(1).out()).contains("set FILESWARM_CACHE_DIR");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"list, FILESWARM_NO_TRAIN", "list, FILESWARM_NO_BUILD", "--version, OTHER", "demo, OTHER"})
+    void nothing_is_written_where_training_is_unwanted(String command, String variable) throws Exception {
+        environment.remove("FILESWARM_NO_TRAIN");
+        environment.put(variable, "1");
+
+        run(command).expect(0);
+
+        assertThat(home.resolve(".cache")).doesNotExist();
+    }
+
+    private boolean usesUserCache(String command) throws Exception {
+        return javaArguments(command).stream().anyMatch(word -> word.startsWith(USES_CACHE + home.resolve(".cache")));
+    }
+
+    private boolean isTraining() throws IOException {
+        try (Stream<Path> files = Files.walk(home.resolve(".cache"))) {
+            return files.anyMatch(file -> file.endsWith("lock"));
+        }
+    }
+
+    /** The flags that a real JVM derives from the launcher's options. */
+    private String jvmFlags(String command, String options) throws Exception {
+        Path java = top.resolve("runtime/bin/java");
+        Files.delete(java);
+        Files.createSymbolicLink(java, Path.of(System.getProperty("java.home"), "bin", "java"));
+        environment.put("FILESWARM_JAVA_OPTS", options + " -XX:+PrintFlagsFinal -version");
+        return run(command).expect(0).out();
+    }
+
+    private List<String> javaArguments(String... arguments) throws Exception {
+        return run(arguments).expect(0).out().lines().toList();
+    }
+
+    /** The result's {@code out} has both streams. */
+    private Fileswarm.Result run(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Fileswarm.Result(process.waitFor(), output, "");
+    }
+
+    private static void installJava(Path folder) throws IOException {
+        script(folder.resolve("bin/java"), "printf '%s\\n' \"$@\"\n");
+        write(folder.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
+    }
+
+    private static void script(Path file, String commands) throws IOException {
+        assertThat(write(file, "#!/bin/sh\n" + commands).toFile().setExecutable(true))
+                .isTrue();
+    }
+
+    private static Path write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+}

@@ -1,0 +1,99 @@
+# shellcheck shell=sh disable=SC2154 # the launcher sets the variables named below
+# Chooses the JVM options for a command and starts Java. Sourced by both launchers, which set:
+#
+#   launcher                 the launcher's own path
+#   lib                      the folder of this file
+#   package                  the top folder of the package; empty in a checkout
+#   java_home                the Java 25 to run
+#   agent_jar, tracker_jar   the programs
+
+# shellcheck source=common.sh
+. "$lib/common.sh"
+# shellcheck source=find-java.sh
+. "$lib/find-java.sh"
+# shellcheck source=caches.sh
+. "$lib/caches.sh"
+
+# launch ARGUMENT...: replaces the shell with the tracker or the agent.
+launch() {
+    # Java handles non-ASCII arguments and file names only in a UTF-8 locale. The locale that ssh forwards may not exist here.
+    [ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8
+    case $* in "help tracker" | "help store") set -- "$2" --help ;; esac
+    case ${1:-} in
+        tracker | store) launch_tracker "$@" ;;
+        *) launch_agent "$@" ;;
+    esac
+}
+
+launch_tracker() {
+    [ -f "$tracker_jar" ] || die "this installation has only the agent. Install the full package to run a tracker."
+    select_cache tracker "$tracker_jar" "$@"
+    exec_java tracker '' -jar "$tracker_jar" "$@"
+}
+
+launch_agent() {
+    called=$0 # for hints that repeat the command
+    [ "$(command -v fileswarm)" != "$0" ] || called=fileswarm
+    role=$(agent_role "$@")
+    if [ "$role" = daemon ]; then select_cache daemon "$agent_jar" "$@"; else select_cache agent "$agent_jar" "$@"; fi
+    set -- "-Dfileswarm.launcher=$launcher" "-Dfileswarm.called=$called" -jar "$agent_jar" "$@"
+    if [ "$role" = client ]; then exec_java client '' "$@"; else exec_java transfer "$(machine_options)" "$@"; fi
+}
+
+# exec_java PROFILE OPTIONS ARGUMENT...: starts Java with jvm/PROFILE.args. FILESWARM_JAVA_OPTS overrides all other options.
+exec_java() {
+    profile=$1 options="$2 ${FILESWARM_JAVA_OPTS:-}"
+    shift 2
+    collector=$lib/jvm/serial-gc.args
+    case "$profile $options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+        tracker* | *-XX:+Use*GC*) collector= ;; # the JVM refuses to start with two collectors
+    esac
+    set -f # options may contain the JVM's own patterns
+    # shellcheck disable=SC2086 # $options is a list of words
+    exec "$java_home/bin/java" "@$lib/jvm/common.args" "@$lib/jvm/$profile.args" ${collector:+"@$collector"} \
+        ${cache:+"-XX:AOTCache=$cache"} ${cache:+"@$lib/jvm/cache.args"} ${package:+"-Dfileswarm.package=$package"} $options "$@"
+}
+
+# Prints the options that make transfers faster on this machine.
+machine_options() {
+    # Without SHA instructions, vectors hash several blocks at once. AVX-512 does so three times as fast as AVX2,
+    # but Java leaves it unused on the first processors that had it.
+    case "$(grep -s -m 1 '^flags' /proc/cpuinfo) " in
+        *" sha_ni "*) ;;
+        *" avx512vl "*) echo -Dfileswarm.hash.vectors=true -XX:UseAVX=3 ;;
+        *" avx2 "*) echo -Dfileswarm.hash.vectors=true ;;
+    esac
+    # Huge pages save a tenth of a download's processor time.
+    if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then echo -XX:+UseTransparentHugePages; fi
+}
+
+# agent_role ARGUMENT...: prints "daemon" for an agent that stays, "transfer" for a command that moves or hashes bytes itself,
+# and otherwise "client". Options may precede the command, so every argument counts.
+agent_role() {
+    role=client
+    for argument; do
+        case $argument in
+            peer | seed) role=daemon && break ;;
+            get | pull | push) is_agent_running "$@" || role=transfer ;;
+            id | verify | demo) role=transfer ;;
+        esac
+    done
+    echo "$role"
+}
+
+# is_agent_running ARGUMENT...: whether the home that the arguments select has a running agent.
+is_agent_running() (
+    home=${FILESWARM_HOME:-${HOME:-}/.fileswarm}
+    identity='' previous=''
+    for argument; do
+        case $previous in --home) home=$argument ;; --as) identity=/as/$argument ;; esac
+        case $argument in
+            --home=*) home=${argument#*=} ;;
+            --as=*) identity=/as/${argument#*=} ;;
+            --system) home=/var/lib/fileswarm ;;
+        esac
+        previous=$argument
+    done
+    pid=$(sed -n 's/.*"pid":\([0-9]*\).*/\1/p' "$home$identity/agent.json" 2>/dev/null)
+    [ -n "$pid" ] && is_running "$pid" fileswarm-agent
+)
