@@ -1,0 +1,47 @@
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Removes the native libraries for other platforms from the jars in a folder: {@code StripNatives FOLDER}. Changes nothing on a
+ * platform that it does not know.
+ */
+final class StripNatives {
+    private static final Pattern NATIVE_LIBRARY = Pattern.compile(".*\\.(so|dll|dylib|jnilib|a)");
+
+    private StripNatives() {}
+
+    public static void main(String[] args) throws IOException {
+        // Each library spells the platform's folder in its own way.
+        String architecture = switch (System.getProperty("os.name") + " " + System.getProperty("os.arch")) {
+            case "Linux amd64" -> "amd64|x86[-_]64";
+            case "Linux aarch64" -> "aarch64|arm64";
+            default -> "";
+        };
+        if (architecture.isEmpty()) return;
+        Pattern ours = Pattern.compile(".*/linux[-/](" + architecture + ")/.*");
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(args[0]), "*.jar")) {
+            for (Path jar : jars) strip(jar, ours);
+        }
+    }
+
+    private static void strip(Path jar, Pattern ours) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(jar);
+                Stream<Path> entries = Files.walk(zip.getPath("/"))) {
+            List<Path> foreign = entries.filter(entry -> isForeign(entry, ours)).toList();
+            for (Path entry : foreign) Files.delete(entry);
+        }
+    }
+
+    private static boolean isForeign(Path entry, Pattern ours) {
+        String name = entry.toString().toLowerCase(Locale.ROOT);
+        return NATIVE_LIBRARY.matcher(name).matches() && !ours.matcher(name).matches();
+    }
+}

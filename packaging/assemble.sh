@@ -1,0 +1,121 @@
+# shellcheck shell=sh disable=SC2154 # the caller sets $root
+# Assembles the folder of a package from the built programs. Sourced by "package" and "install", with $root set to the checkout.
+
+lib=$root/packaging/lib
+# shellcheck source=lib/common.sh
+. "$lib/common.sh"
+# shellcheck source=lib/find-java.sh
+. "$lib/find-java.sh"
+# shellcheck source=../build/programs.sh
+. "$root/build/programs.sh"
+
+version=$(sed -n 's|^    <version>\(.*\)</version>|\1|p' "$root/pom.xml")
+platform=$(uname -s | tr '[:upper:]' '[:lower:]')-$(uname -m)
+# In whole seconds, which archives and package managers preserve. The start-up caches depend on the jars' times.
+file_time=$(date -u +%Y%m%d%H%M.%S)
+
+# assemble_portable FOLDER: everything but the runtime and its caches.
+assemble_portable() {
+    find_java jlink
+    build_if_stale package
+    unpack_tracker
+    say "assembling the programs"
+    mkdir -p "$1/lib"
+    cp -R "$root/packaging/bin" "$lib" "$1/"
+    cp -R "$root/packaging/systemd" "$1/lib/"
+    copy_program "$agent_jar" "$1/lib/agent"
+    copy_program "$unpacked_tracker_jar" "$1/lib/tracker"
+    write_properties "$1" noarch
+    add_help "$1"
+    add_licences "$1"
+    normalize "$1"
+}
+
+# add_platform FOLDER WITH_CACHES: turns a portable package into one for this platform.
+add_platform() {
+    add_runtime "$1"
+    if [ -n "$2" ]; then add_caches "$1"; else add_class_archive "$1"; fi
+    list_agent_files "$1"
+}
+
+# add_runtime FOLDER
+add_runtime() {
+    say "linking the Java runtime"
+    "$java_home/bin/jlink" -J-XX:TieredStopAtLevel=1 "@$root/packaging/jlink.args" --output "$1/runtime" ||
+        die "jlink failed. It needs a JDK that has jmods or can link from its run-time image, such as Eclipse Temurin."
+    "$java_home/bin/java" "$root/packaging/StripNatives.java" "$1/lib/agent/lib"
+    rm -f "$1"/runtime/lib/lib*awt* "$1"/runtime/lib/libfontmanager.* "$1"/runtime/lib/libfreetype.* \
+        "$1"/runtime/lib/libmlib_image.* "$1"/runtime/lib/liblcms.* "$1"/runtime/lib/libsplashscreen.* # Spring uses only java.beans
+    # jlink links identical licence files. The installer's archives hold regular files only.
+    cp -RL "$1/runtime/legal" "$1/share/doc/fileswarm/licences/java"
+    rm -rf "$1/runtime/legal"
+    write_properties "$1" "$platform"
+    normalize "$1"
+}
+
+# add_caches FOLDER
+add_caches() {
+    mkdir "$1/lib/cache"
+    "$1/lib/train" "$1/runtime" "$1/lib/agent/fileswarm-agent.jar" "$1/lib/tracker/fileswarm-tracker.jar" "$1/lib/cache"
+}
+
+# add_class_archive FOLDER: the JDK's default class data archive, which a runtime without trained caches falls back on.
+add_class_archive() {
+    "$1/runtime/bin/java" "@$1/lib/jvm/common.args" -Xshare:dump >/dev/null
+}
+
+# list_agent_files FOLDER: writes the list from which this build, and a tracker that runs from it, pack the agent's archive.
+list_agent_files() {
+    (cd "$1" && find . -type f ! -path '*tracker*' ! -name agent-files.txt) | cut -c 3- | LC_ALL=C sort >"$1/lib/agent-files.txt"
+    normalize "$1"
+}
+
+# copy_program JAR FOLDER: copies the jar and the libraries on its class path. Maven leaves outdated ones beside them.
+copy_program() (
+    mkdir -p "$2/lib"
+    cp "$1" "$2/"
+    cd "$2" || exit
+    "$java_home/bin/jar" --extract --file "$1" META-INF/MANIFEST.MF
+    # A manifest continues a long value on lines that start with a space.
+    for library in $(tr -d '\r' <META-INF/MANIFEST.MF | awk '!/^ / { print "" } { sub(/^ /, ""); printf "%s", $0 }' |
+        sed -n 's/^Class-Path: //p'); do
+        cp "${1%/*}/$library" "$library"
+    done
+    rm -r META-INF
+)
+
+# write_properties FOLDER PLATFORM
+write_properties() {
+    printf 'version=%s\nplatform=%s\n' "$version" "$2" >"$1/lib/package.properties"
+}
+
+# add_help FOLDER: the completions and the man page.
+add_help() (
+    export FILESWARM_JAVA_HOME="$java_home" FILESWARM_NO_TRAIN=1
+    launcher=$1/bin/fileswarm
+    mkdir -p "$1/share" && cd "$1/share" || exit
+    mkdir -p bash-completion/completions zsh/site-functions man/man1 doc/fileswarm
+    "$launcher" completion bash >bash-completion/completions/fileswarm
+    { echo '#compdef fileswarm' && "$launcher" completion zsh; } >zsh/site-functions/_fileswarm
+    help=$("$launcher" help)
+    {
+        sed -e "s/@VERSION@/$version/" -e '/^@HELP@$/,$d' "$root/packaging/fileswarm.1"
+        printf '%s\n' "$help" | sed -e 's/\\/\\e/g' -e 's/-/\\-/g' -e 's/^/\\\&/'
+        sed '1,/^@HELP@$/d' "$root/packaging/fileswarm.1"
+    } >man/man1/fileswarm.1
+    cp "$root/LICENSE" doc/fileswarm/
+)
+
+# add_licences FOLDER: each program's libraries with their licences. The libraries' jars keep their own notices.
+add_licences() {
+    run_maven license:add-third-party
+    mkdir "$1/share/doc/fileswarm/licences"
+    cp "$root/peer-agent/target/THIRD-PARTY.txt" "$1/share/doc/fileswarm/licences/agent-libraries.txt"
+    cp "$root/tracker-service/target/THIRD-PARTY.txt" "$1/share/doc/fileswarm/licences/tracker-libraries.txt"
+}
+
+# normalize FOLDER: makes the files readable for everyone, whatever the umask, and gives them one time.
+normalize() {
+    chmod -R u+w,go-w,a+rX "$1"
+    TZ=UTC0 find "$1" -exec touch -t "$file_time" {} +
+}
