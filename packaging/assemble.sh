@@ -96,7 +96,7 @@ add_help() (
     mkdir -p "$1/share" && cd "$1/share" || exit
     mkdir -p bash-completion/completions zsh/site-functions man/man1 doc/fileswarm
     "$launcher" completion bash >bash-completion/completions/fileswarm
-    { echo '#compdef fileswarm' && "$launcher" completion zsh; } >zsh/site-functions/_fileswarm
+    "$launcher" completion zsh >zsh/site-functions/_fileswarm
     help=$("$launcher" help)
     {
         sed -e "s/@VERSION@/$version/" -e '/^@HELP@$/,$d' "$root/packaging/fileswarm.1"
