@@ -63,6 +63,8 @@ final class Examples {
                                 "udpPort", 55000)));
             case "updateAddresses" ->
                 List.of(new Body("ports", "Other ports", Map.of("tcpPort", 55001, "udpPort", 55001)));
+            case "setExtraAddresses" ->
+                List.of(new Body("none", "Clear the extra addresses", Map.of("addresses", List.of())));
             case "heartbeat" -> List.of(new Body("alive", "Still here", Map.of("epoch", 1, "sequence", 1)));
             case "offer" ->
                 List.of(new Body(

@@ -123,6 +123,7 @@ class Accounts {
                     null,
                     null,
                     null,
+                    null,
                     null));
             presence.tell(new PeerEvent.Registered(name));
             return Optional.empty();

@@ -7,13 +7,14 @@ import dev.fileswarm.tracker.shared.PeerName;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.springframework.stereotype.Component;
 
 /** Changes where a peer may be reached. */
 @Component
 class Addresses {
-    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f:.]+");
+    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?|[0-9A-Fa-f:.]+");
 
     private final PeerStore peers;
     private final HostVerifier verifier;
@@ -28,14 +29,46 @@ class Addresses {
     }
 
     PeerInfo update(PeerName name, PeerController.AddressRequest request, CallerHost from) {
-        PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
-        if (peer.key() == null)
-            throw new ProblemException(
-                    ErrorCode.NO_KEY, "'" + name + "' was registered without a key and is never dialled.");
+        PeerDocument peer = dialable(name);
         int tcpPort = request.tcpPort() == null ? peer.tcpPort() : request.tcpPort();
         int udpPort = request.udpPort() == null ? peer.udpPort() : request.udpPort();
         String host = host(peer, request, tcpPort, from);
         if (!peers.setAddresses(name, tcpPort, udpPort, host)) throw Presence.unknown(name);
+        return changed(name);
+    }
+
+    /** Replaces the peer's extra addresses by those of the claimed ones at which its key answers. */
+    PeerInfo claimExtra(PeerName name, List<String> claimed) {
+        PeerDocument peer = dialable(name);
+        List<InetAddress> addresses = claimed.stream()
+                .flatMap(text -> literal(text).stream())
+                .distinct()
+                .toList();
+        List<InetAddress> verified =
+                peer.tcpPort() == 0 ? List.of() : verifier.verifyAll(addresses, peer.tcpPort(), peer.key());
+        if (!peers.setExtraAddresses(
+                name, verified.stream().map(InetAddress::getHostAddress).toList())) throw Presence.unknown(name);
+        return changed(name);
+    }
+
+    /** Empty for a malformed address, which is left out like any other that fails verification. */
+    private static Optional<InetAddress> literal(String text) {
+        try {
+            return Optional.of(Network.parse(text).base());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private PeerDocument dialable(PeerName name) {
+        PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
+        if (peer.key() == null)
+            throw new ProblemException(
+                    ErrorCode.NO_KEY, "'" + name + "' was registered without a key and has no addresses.");
+        return peer;
+    }
+
+    private PeerInfo changed(PeerName name) {
         presence.tell(new PeerEvent.AddressesChanged(name));
         return peers.find(name).orElseThrow(() -> Presence.unknown(name)).info(clock.instant());
     }

@@ -4,7 +4,12 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
@@ -13,7 +18,12 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class CallerAddress {
+    private static final Logger LOG = LoggerFactory.getLogger(CallerAddress.class);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_LOGGED_LENGTH = 64;
+
     private final List<Network> trustedProxies;
+    private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
 
     CallerAddress(AccessSettings settings) {
         this.trustedProxies =
@@ -21,13 +31,17 @@ class CallerAddress {
     }
 
     CallerHost of(HttpServletRequest request) {
-        String nearest = request.getRemoteAddr();
+        CallerHost nearest = CallerHost.of(request.getRemoteAddr());
         for (String hop : forwardedNearestFirst(request)) {
-            if (!isTrusted(InetAddress.ofLiteral(nearest))) break;
-            if (!isAddress(hop)) break;
-            nearest = hop;
+            if (!isTrusted(InetAddress.ofLiteral(nearest.text()))) break;
+            Optional<CallerHost> forwarded = ForwardedAddress.parse(hop);
+            if (forwarded.isEmpty()) {
+                warnUnreadable(hop, nearest);
+                break;
+            }
+            nearest = forwarded.get();
         }
-        return CallerHost.of(nearest);
+        return nearest;
     }
 
     /** Whom limits count a connection for; null for a trusted proxy, over whose connections everybody comes. */
@@ -49,12 +63,16 @@ class CallerAddress {
         return trustedProxies.stream().anyMatch(network -> network.contains(address));
     }
 
-    private static boolean isAddress(String text) {
-        try {
-            InetAddress.ofLiteral(text);
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+    /** A misconfigured proxy sends such an entry with every request, so the warning is rate-limited. */
+    private void warnUnreadable(String hop, CallerHost proxy) {
+        long now = System.nanoTime();
+        long next = nextWarningNanos.get();
+        if (now - next < 0 || !nextWarningNanos.compareAndSet(next, now + WARNING_INTERVAL_NANOS)) return;
+        String shown =
+                hop.substring(0, Math.min(hop.length(), MAX_LOGGED_LENGTH)).replaceAll("[^ -~]", "?");
+        LOG.warn(
+                "Proxy {} sent the X-Forwarded-For entry \"{}\", which is not an IP address; using the proxy's address",
+                proxy.text(),
+                shown);
     }
 }

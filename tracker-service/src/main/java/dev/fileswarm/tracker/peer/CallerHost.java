@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.HexFormat;
 
@@ -11,7 +12,10 @@ public record CallerHost(String text, boolean ipv6) {
         // A zone, as in fe80::1%eth0, means something on this machine only.
         int zone = address.indexOf('%');
         String text = zone < 0 ? address : address.substring(0, zone);
-        return new CallerHost(text, text.indexOf(':') >= 0);
+        // Java reads ::ffff:10.9.0.7 as the IPv4 address that it stands for.
+        return InetAddress.ofLiteral(text) instanceof Inet4Address ipv4
+                ? new CallerHost(ipv4.getHostAddress(), false)
+                : new CallerHost(text, true);
     }
 
     /**

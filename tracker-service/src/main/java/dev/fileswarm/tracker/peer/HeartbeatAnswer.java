@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.peer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
+import java.util.List;
 
 /** What a heartbeat is answered with; an announcement is one too. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -36,4 +37,9 @@ public record HeartbeatAnswer(
         @Schema(description = "A fresh one, when the last one given out is past half its life.")
         String credential,
 
-        Instant credentialExpiresAt) {}
+        Instant credentialExpiresAt,
+
+        @Schema(
+                description =
+                        "The addresses at which the peer is listed. A sign-in from another process replaces them.")
+        List<PeerAddress> addresses) {}

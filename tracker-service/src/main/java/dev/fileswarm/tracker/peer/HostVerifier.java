@@ -5,15 +5,19 @@ import dev.fileswarm.tracker.problem.ProblemException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
@@ -33,10 +37,11 @@ class HostVerifier {
     /** Dialling is slow and outward: a handful at a time is plenty. */
     private final Semaphore dials = new Semaphore(8);
 
+    /** Separate, because agents claim extra addresses by themselves and must not delay a claim that a user waits for. */
+    private final Semaphore extraDials = new Semaphore(64);
+
     void verify(String host, int port, byte[] key, boolean callerIsLocal) {
-        if (!dials.tryAcquire())
-            throw ProblemException.tooMany(
-                    "The tracker verifies several hosts right now. Try again in a few seconds.", DIAL_RETRY);
+        if (!dials.tryAcquire()) throw busy();
         try {
             InetAddress address = InetAddress.getByName(host);
             if (!mayDial(address, callerIsLocal) || !Arrays.equals(key, keyAt(new InetSocketAddress(address, port))))
@@ -48,6 +53,35 @@ class HostVerifier {
         }
     }
 
+    /** Dials the addresses concurrently, and returns those at which the key answers. Loopback is never dialled. */
+    List<InetAddress> verifyAll(List<InetAddress> addresses, int port, byte[] key) {
+        if (addresses.isEmpty()) return addresses;
+        if (!extraDials.tryAcquire(addresses.size())) throw busy();
+        try {
+            return addresses.stream()
+                    .filter(address -> mayDial(address, false))
+                    .gather(Gatherers.mapConcurrent(
+                            addresses.size(), address -> Optional.of(address).filter(_ -> hasKey(address, port, key))))
+                    .flatMap(Optional::stream)
+                    .toList();
+        } finally {
+            extraDials.release(addresses.size());
+        }
+    }
+
+    private static boolean hasKey(InetAddress address, int port, byte[] key) {
+        try {
+            return Arrays.equals(key, keyAt(new InetSocketAddress(address, port)));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static ProblemException busy() {
+        return ProblemException.tooMany(
+                "The tracker is verifying too many hosts. Try again in a few seconds.", DIAL_RETRY);
+    }
+
     static boolean mayDial(InetAddress address, boolean callerIsLocal) {
         if (address.isLoopbackAddress()) return callerIsLocal;
         return !address.isAnyLocalAddress() && !address.isMulticastAddress() && !address.isLinkLocalAddress();
@@ -56,7 +90,7 @@ class HostVerifier {
     /** Null where the peer's key is no Ed25519 key. */
     private static byte[] keyAt(InetSocketAddress address) throws IOException {
         SeenCertificate seen = new SeenCertificate();
-        try (Socket plain = new Socket()) {
+        try (Socket plain = new Socket(Proxy.NO_PROXY)) {
             // The time limit of a socket begins anew with each byte.
             CompletableFuture.delayedExecutor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                     .execute(() -> hangUp(plain));

@@ -9,13 +9,17 @@ import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
+import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
@@ -25,6 +29,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -35,6 +40,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/peers")
 class PeerController {
+    private static final String IP_ADDRESS = "^[0-9A-Fa-f:.]{2,45}$";
+
     private final Accounts accounts;
     private final Directory directory;
     private final Addresses addresses;
@@ -65,6 +72,15 @@ class PeerController {
                             + " its TCP port and found the registered key, until the next signing in; empty to take it back;"
                             + " absent to leave it.")
             String host) {}
+
+    record ExtraAddressesRequest(
+            @NotNull
+            @Size(max = 8)
+            @ArraySchema(
+                    arraySchema =
+                            @Schema(description = "IPv4 or IPv6 addresses of the caller's machine; empty to clear."),
+                    schema = @Schema(pattern = IP_ADDRESS, example = "192.0.2.7"))
+            List<@NotNull @Pattern(regexp = IP_ADDRESS, message = "must be an IP address") String> addresses) {}
 
     record HeartbeatRequest(
             @Schema(description = "Of the newest announcement sent; it changes nothing.")
@@ -143,6 +159,20 @@ class PeerController {
             @PathVariable PeerName name, @Valid @RequestBody AddressRequest request, Caller caller, CallerHost host) {
         requireOwn(name, caller);
         return PeerView.of(addresses.update(name, request, host), true);
+    }
+
+    @Operation(
+            operationId = "setExtraAddresses",
+            summary = "Advertise more of your IP addresses",
+            description =
+                    "For addresses that the tracker cannot observe, such as those of the other IP version. The tracker"
+                            + " connects to your TCP port at each, and lists those where your key answers until the next sign-in.")
+    @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED, ErrorCode.NO_KEY, ErrorCode.TOO_MANY})
+    @PutMapping("/{name}/addresses")
+    PeerView setExtraAddresses(
+            @PathVariable PeerName name, @Valid @RequestBody ExtraAddressesRequest request, Caller caller) {
+        requireOwn(name, caller);
+        return PeerView.of(addresses.claimExtra(name, request.addresses()), true);
     }
 
     @Operation(

@@ -22,6 +22,7 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param epoch of the newest announcement; null before the first
  * @param credentialUntil when the newest credential expires
  * @param leavingSince set while a deregistration is under way
+ * @param extraAddresses further IP addresses at which the tracker found its key; null for none
  */
 @Document("peers")
 record PeerDocument(
@@ -42,7 +43,8 @@ record PeerDocument(
         @Field(ANNOUNCED_SEQUENCE) Long sequence,
 
         Instant credentialUntil,
-        Instant leavingSince) {
+        Instant leavingSince,
+        List<String> extraAddresses) {
     static final String ANNOUNCED_EPOCH = "announcedEpoch";
     static final String ANNOUNCED_SEQUENCE = "announcedSequence";
 
@@ -88,12 +90,14 @@ record PeerDocument(
                 newest.epoch(),
                 newest.sequence(),
                 credentialUntil,
-                leavingSince);
+                leavingSince,
+                extraAddresses);
     }
 
     private List<PeerAddress> addresses() {
         if (key == null) return List.of();
-        return Stream.of(claimedHost, ipv4Host, ipv6Host)
+        Stream<String> extra = extraAddresses == null ? Stream.empty() : extraAddresses.stream();
+        return Stream.concat(Stream.of(claimedHost, ipv4Host, ipv6Host), extra)
                 .filter(Objects::nonNull)
                 .distinct()
                 .map(host -> new PeerAddress(host, tcpPort, udpPort))

@@ -125,6 +125,7 @@ class PeerStore implements StoreIndexes {
                 .set("tcpPort", tcpPort)
                 .set("udpPort", udpPort)
                 .unset("claimedHost")
+                .unset("extraAddresses")
                 .unset(host.otherField())
                 .set(host.field(), host.text());
         Criteria key = where("key");
@@ -134,6 +135,11 @@ class PeerStore implements StoreIndexes {
 
     void setCredentialUntil(PeerName name, Instant until) {
         changes(name, present(name), new Update().set("credentialUntil", until));
+    }
+
+    /** Changes nothing else: verifying takes seconds, in which the peer may have changed its ports. */
+    boolean setExtraAddresses(PeerName name, List<String> addresses) {
+        return changes(name, present(name), new Update().set("extraAddresses", addresses));
     }
 
     boolean setAddresses(PeerName name, int tcpPort, int udpPort, String claimedHost) {

@@ -180,15 +180,17 @@ public class Peers {
 
     private HeartbeatAnswer answer(PeerDocument peer) {
         Credentials.Credential fresh = freshCredential(peer);
+        PeerInfo info = peer.info(clock.instant());
         return new HeartbeatAnswer(
                 clock.instant().plus(Presence.LEASE),
                 peer.epoch() == null ? 0 : peer.epoch(),
                 peer.sequence() == null ? 0 : peer.sequence(),
-                waiting.waitingFor(Membership.of(peer.info(clock.instant()))),
+                waiting.waitingFor(Membership.of(info)),
                 table.current(),
                 bans.current(),
                 fresh == null ? null : fresh.text(),
-                fresh == null ? null : fresh.expiresAt());
+                fresh == null ? null : fresh.expiresAt(),
+                info.addresses());
     }
 
     private Credentials.Credential freshCredential(PeerDocument peer) {

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.peer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
+import java.util.List;
 
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @Schema(name = "Session")
@@ -21,4 +22,7 @@ record SessionView(
         String credential,
 
         Instant credentialExpiresAt,
-        @Schema(requiredMode = Schema.RequiredMode.REQUIRED) PeerView peer) {}
+        @Schema(requiredMode = Schema.RequiredMode.REQUIRED) PeerView peer,
+
+        @Schema(description = "The addresses at which the name was online until this sign-in; empty if it was offline.")
+        List<PeerAddress> replacedAddresses) {}

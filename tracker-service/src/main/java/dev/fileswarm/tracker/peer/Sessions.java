@@ -44,7 +44,8 @@ class Sessions {
                 token.expiresAt(),
                 credential == null ? null : credential.text(),
                 credential == null ? null : credential.expiresAt(),
-                PeerView.of(now.info(clock.instant()), true));
+                PeerView.of(now.info(clock.instant()), true),
+                peer.info(clock.instant()).addresses());
     }
 
     void close(PeerName name, String token) {

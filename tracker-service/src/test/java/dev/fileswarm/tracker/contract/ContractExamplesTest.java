@@ -42,6 +42,7 @@ class ContractExamplesTest {
             new Step("getPeer", "ben", 200),
             new Step("heartbeat", "ben", 200),
             new Step("updateAddresses", "ann", 200),
+            new Step("setExtraAddresses", "ann", 200),
             new Step("offer", "ann", 200),
             new Step("listOffers", "stranger", 200),
             new Step("announce", "ann", 200),

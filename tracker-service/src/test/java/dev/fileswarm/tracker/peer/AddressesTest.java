@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.peer;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
@@ -12,6 +13,7 @@ import dev.fileswarm.tracker.TestTracker;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.KeyPair;
@@ -19,6 +21,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +161,62 @@ class AddressesTest {
     }
 
     @Test
+    void extra_addresses_are_listed_where_the_key_answers_until_the_next_sign_in() throws Exception {
+        List<String> own = NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                .map(address -> CallerHost.of(address.getHostAddress()).text())
+                .limit(2)
+                .toList();
+        assumeTrue(!own.isEmpty(), "needs a network interface");
+        Map<String, Object> claim = body("addresses", own);
+        TestPeer ann = TestPeer.unregistered(api(), TestPeer.freshName("ann"));
+        TestPeer ben = TestPeer.unregistered(api(), TestPeer.freshName("ben"));
+        try (TlsPeer listening = new TlsPeer(ann.keys(), null)) {
+            ann.register(listening.port(), 0).is(201);
+            ben.register(listening.port(), 0).is(201);
+
+            ann.api().send("PUT", extraAddresses(ann), claim).is(200);
+            ben.api().send("PUT", extraAddresses(ben), claim).is(200);
+            ben.api().send("PUT", extraAddresses(ann), claim).isProblem(403, "not-allowed");
+
+            assertThat(hosts(ann)).startsWith("127.0.0.1").containsAll(own);
+            assertThat(hosts(ben)).containsExactly("127.0.0.1");
+            JsonNode lease = ann.api()
+                    .post("/api/v1/peers/" + ann.name() + "/heartbeat", Map.of())
+                    .is(200)
+                    .json();
+            assertThat(lease.path("addresses")).hasSize(1 + own.size());
+
+            JsonNode session = ann.signIn(0, 0).is(201).json();
+            assertThat(session.path("replacedAddresses")).isEqualTo(lease.path("addresses"));
+            assertThat(hosts(ann)).containsExactly("127.0.0.1");
+        }
+    }
+
+    @Test
+    void extra_addresses_are_a_few_ip_addresses() {
+        TestPeer ann = TestPeer.registered(api(), TestPeer.freshName("ann"));
+        for (List<String> addresses : List.of(List.of("localhost"), Collections.nCopies(9, "127.0.0.1")))
+            ann.api()
+                    .send("PUT", extraAddresses(ann), body("addresses", addresses))
+                    .isProblem(400, "validation-failed");
+    }
+
+    private static String extraAddresses(TestPeer peer) {
+        return "/api/v1/peers/" + peer.name() + "/addresses";
+    }
+
+    @Test
+    void a_forwarded_address_may_have_a_port_or_be_mapped_to_ipv6() {
+        TestPeer ann = TestPeer.registered(api(), TestPeer.freshName("ann"));
+        Api proxied = TestTracker.sharedSibling().api();
+
+        assertThat(hostAfterHeartbeat(ann, proxied, "10.9.0.7:51234")).isEqualTo("10.9.0.7");
+        assertThat(hostAfterHeartbeat(ann, proxied, "::ffff:10.9.0.8")).isEqualTo("10.9.0.8");
+    }
+
+    @Test
     void an_address_of_each_kind_is_kept() {
         TestPeer ann = TestPeer.registered(api(), TestPeer.freshName("ann"));
         hostAfterHeartbeat(ann, TestTracker.sharedSibling().api(), "2001:db8::7");
@@ -214,6 +273,11 @@ class AddressesTest {
         private final Thread accepting;
 
         TlsPeer(KeyPair keys) throws Exception {
+            this(keys, InetAddress.getByName("127.0.0.1"));
+        }
+
+        /** @param address null for all */
+        TlsPeer(KeyPair keys, InetAddress address) throws Exception {
             X500Principal name = new X500Principal("CN=peer");
             Instant now = Instant.now();
             Certificate certificate = new JcaX509CertificateConverter()
@@ -232,8 +296,7 @@ class AddressesTest {
             managers.init(store, new char[0]);
             SSLContext context = SSLContext.getInstance("TLSv1.3");
             context.init(managers.getKeyManagers(), null, null);
-            server = (SSLServerSocket)
-                    context.getServerSocketFactory().createServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
+            server = (SSLServerSocket) context.getServerSocketFactory().createServerSocket(0, 5, address);
             server.setNeedClientAuth(true);
             accepting = Thread.ofVirtual().name("tls-peer").start(this::accept);
         }

@@ -35,6 +35,7 @@ class NotedRenewalsTest {
     }
 
     private static PeerDocument peer(String name) {
-        return new PeerDocument(name, name, null, NOW, NOW, NOW, true, 0, 0, null, null, null, null, null, null, null);
+        return new PeerDocument(
+                name, name, null, NOW, NOW, NOW, true, 0, 0, null, null, null, null, null, null, null, null);
     }
 }

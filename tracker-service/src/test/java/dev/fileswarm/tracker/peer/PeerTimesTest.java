@@ -306,6 +306,7 @@ class PeerTimesTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -72,6 +72,7 @@ class RenewalsOnGivenStoreTest {
                 peer.epoch(),
                 peer.sequence(),
                 peer.credentialUntil(),
-                peer.leavingSince());
+                peer.leavingSince(),
+                peer.extraAddresses());
     }
 }
