@@ -54,7 +54,7 @@ public final class Invocation implements AutoCloseable {
     }
 
     public Config config() {
-        if (config == null) config = Config.read(home());
+        if (config == null) config = Config.read(home(), surroundings.userHome());
         return config;
     }
 

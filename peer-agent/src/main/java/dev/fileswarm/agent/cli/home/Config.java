@@ -7,6 +7,7 @@ import dev.fileswarm.agent.store.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -32,31 +33,40 @@ public final class Config {
             "bind",
             "limit-down",
             "limit-up",
-            "port-range"));
+            "port-range",
+            "proxy"));
 
     /** What a fresh identity takes over from the shared home. */
     private static final Set<String> SHARED_KEYS = Set.of("trackers", "tracker-id", "join-secret");
 
+    private static final String HEADER = """
+            # Fileswarm settings. Commands such as "fileswarm join" update this file and keep your comments.
+            # Run "fileswarm doctor" to check it after editing.
+            """;
+
     private final Home home;
+    private final Path userHome;
     private Map<String, Object> own;
     private final Map<String, Object> shared;
 
-    private Config(Home home, Map<String, Object> own, Map<String, Object> shared) {
+    private Config(Home home, Path userHome, Map<String, Object> own, Map<String, Object> shared) {
         this.home = home;
+        this.userHome = userHome;
         this.own = own;
         this.shared = shared;
     }
 
-    public static Config read(Home home) {
+    public static Config read(Home home, Path userHome) {
         Map<String, Object> shared =
                 home.shared() == null ? Map.of() : readFile(new Home(home.shared(), null).configFile());
-        return new Config(home, readFile(home.configFile()), shared);
+        return new Config(home, userHome, readFile(home.configFile()), shared);
     }
 
     public Optional<String> text(String key) {
         return value(key).map(value -> switch (value) {
             case String text -> text;
-            default -> throw wrong(key, "a text in quotes");
+            case Integer _, Long _ -> value.toString();
+            default -> throw invalid(key, "expected a string in quotes");
         });
     }
 
@@ -67,7 +77,7 @@ public final class Config {
                     case List<?> list
                     when list.stream().allMatch(String.class::isInstance) ->
                         list.stream().map(String.class::cast).toList();
-                    default -> throw wrong(key, "a text in quotes, or several in square brackets");
+                    default -> throw invalid(key, "expected a string in quotes, or an array of strings");
                 })
                 .orElse(List.of());
     }
@@ -75,7 +85,9 @@ public final class Config {
     public Optional<Integer> port(String key) {
         return value(key).map(value -> switch (value) {
             case Integer port when Ports.isAllowed(port) -> port;
-            default -> throw wrong(key, "a port: " + Ports.RULE);
+            case String port
+            when port.matches("[0-9]{1,5}") && Ports.isAllowed(Integer.parseInt(port)) -> Integer.valueOf(port);
+            default -> throw invalid(key, "expected " + Ports.RULE);
         });
     }
 
@@ -86,7 +98,11 @@ public final class Config {
 
     /** The folder that files offered by bare name are in. */
     public Optional<Path> sharedFolder() {
-        return text("shared-folder").map(Path::of);
+        try {
+            return text("shared-folder").map(text -> Tilde.expand(Path.of(text), userHome));
+        } catch (InvalidPathException e) {
+            throw invalid("shared-folder", e.getReason());
+        }
     }
 
     public void set(String key, Object value) throws IOException {
@@ -96,21 +112,19 @@ public final class Config {
     /** Changes settings in the file, all of them or none. */
     public void set(Map<String, ?> changes) throws IOException {
         Path file = home.configFile();
-        String text = Files.exists(file) ? Files.readString(file) : "# Settings of fileswarm; see docs/commands.md.\n";
+        String text = Files.exists(file) ? TextFiles.read(file) : HEADER;
         for (Map.Entry<String, ?> change : new java.util.TreeMap<>(changes).entrySet()) {
             text = TomlText.set(text, change.getKey(), change.getValue());
         }
-        PrivateFiles.write(file, text);
-        own = readFile(file);
+        save(file, text);
     }
 
     public void remove(Set<String> keys) throws IOException {
         Path file = home.configFile();
         if (!Files.exists(file)) return;
-        String text = Files.readString(file);
+        String text = TextFiles.read(file);
         for (String key : keys) text = TomlText.remove(text, key);
-        PrivateFiles.write(file, text);
-        own = readFile(file);
+        save(file, text);
     }
 
     private Optional<Object> value(String key) {
@@ -119,18 +133,39 @@ public final class Config {
         return Optional.ofNullable(value);
     }
 
-    private CommandFailure wrong(String key, String expected) {
-        return CommandFailure.failed(
-                "bad-config",
-                "\"" + key + "\" in " + home.configFile() + " is not " + expected,
-                null,
-                "correct that line");
+    /** Names a setting for an error message, with its file and line. */
+    public String locate(String key) {
+        boolean isInherited = !own.containsKey(key) && shared.containsKey(key);
+        return locate(isInherited ? new Home(home.shared(), null).configFile() : home.configFile(), key);
+    }
+
+    /** The error for a setting whose value cannot be used. */
+    public CommandFailure invalid(String key, String why) {
+        return CommandFailure.failed("bad-config", "invalid setting " + locate(key), why, "correct that line");
+    }
+
+    private static String locate(Path file, String key) {
+        String setting = "\"" + key + "\" in " + file;
+        try {
+            return setting
+                    + TomlText.lineOf(TextFiles.read(file), key)
+                            .map(line -> ", line " + line)
+                            .orElse("");
+        } catch (IOException e) {
+            return setting; // the file has gone since it was read
+        }
+    }
+
+    /** Follows a symbolic link, so that a file kept among the user's dotfiles stays linked. */
+    private void save(Path file, String text) throws IOException {
+        PrivateFiles.write(Files.isSymbolicLink(file) && Files.exists(file) ? file.toRealPath() : file, text);
+        own = readFile(file);
     }
 
     private static Map<String, Object> readFile(Path file) {
         if (!Files.exists(file)) return Map.of();
         try {
-            Map<String, Object> values = TomlText.parse(Files.readString(file));
+            Map<String, Object> values = TomlText.parse(TextFiles.read(file));
             for (String key : values.keySet()) {
                 if (!KEYS.contains(key)) throw unknownKey(file, key);
             }
@@ -139,7 +174,7 @@ public final class Config {
             throw CommandFailure.ofDisk(e);
         } catch (IOException | IllegalArgumentException e) {
             throw CommandFailure.failed(
-                    "bad-config", "the settings in " + file + " cannot be read", e.getMessage(), "correct the file");
+                    "bad-config", "cannot read the settings in " + file, e.getMessage(), "correct the file");
         }
     }
 
@@ -147,8 +182,8 @@ public final class Config {
         String nearest = NearestWord.to(key, KEYS);
         return CommandFailure.failed(
                 "bad-config",
-                "there is no setting \"" + key + "\", which stands in " + file,
+                "unknown setting " + locate(file, key),
                 null,
-                nearest == null ? "settings are: " + String.join(", ", KEYS) : "did you mean \"" + nearest + "\"?");
+                nearest == null ? "valid settings: " + String.join(", ", KEYS) : "did you mean \"" + nearest + "\"?");
     }
 }

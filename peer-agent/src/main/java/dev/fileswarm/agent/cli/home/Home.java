@@ -27,13 +27,14 @@ public record Home(Path folder, Path shared) {
         Path folder = option;
         if (folder == null && !variable.isEmpty()) folder = Path.of(variable);
         if (folder == null) folder = ofAccount(surroundings.userHome());
-        folder = surroundings.resolve(folder);
+        folder = surroundings.resolve(Tilde.expand(folder, surroundings));
         if (as == null) return new Home(folder, null);
         try {
             return new Home(folder.resolve("as").resolve(new PeerName(as).lowerCase()), folder);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
-                    "--as \"" + Printable.escaped(as) + "\": " + e.getMessage(), "fileswarm --as bob COMMAND");
+                    "invalid name \"" + Printable.escaped(as) + "\" for --as: " + e.getMessage(),
+                    "fileswarm --as bob COMMAND");
         }
     }
 
@@ -42,9 +43,9 @@ public record Home(Path folder, Path shared) {
         if (userHome.isAbsolute()) return userHome.resolve(DEFAULT_FOLDER);
         throw CommandFailure.failed(
                 "no-home-folder",
-                "this account has no home folder to keep a key and settings in",
+                "this account has no home folder for the key and settings",
                 null,
-                "name a folder for them: --home DIR, or FILESWARM_HOME");
+                "choose a folder with --home DIR or FILESWARM_HOME");
     }
 
     /** What names this home to another command, whatever that one's environment is. */

@@ -20,13 +20,14 @@ public record PortRange(int first, int last) {
             if (Ports.isAllowed(first) && Ports.isAllowed(last) && first <= last) return new PortRange(first, last);
         }
         throw CommandFailure.usage(
-                option + " \"" + text + "\" is no port or range of ports", "such as 55000-55015; " + Ports.RULE);
+                "invalid port range \"" + text + "\" for " + option,
+                "use a range such as 55000-55015; a port is " + Ports.RULE);
     }
 
     /** For TCP. */
     public static PortRange configured(Config config) {
         return config.text("port-range")
-                .map(text -> parse(text, "\"port-range\" in the settings:"))
+                .map(text -> parse(text, config.locate("port-range")))
                 .or(() -> config.port("tcp-port").map(port -> new PortRange(port, port)))
                 .orElse(ANY);
     }

@@ -3,84 +3,192 @@ package dev.fileswarm.agent.cli.home;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.dataformat.toml.TomlMapper;
 
-/** Reads TOML, and changes single settings in its text so that every other line stays as a person wrote it. */
+/** Parses TOML, and changes top-level values in its text without disturbing comments or layout. */
+@NullMarked
 final class TomlText {
+    private static final TomlMapper TOML = new TomlMapper();
+    private static final String DEFAULT_INDENT = "    ";
+
     private TomlText() {}
 
-    /** @throws IllegalArgumentException saying where, if the text is not TOML */
+    /**
+     * Returns the top-level values.
+     *
+     * @throws IllegalArgumentException with the line and the cause, if the text is not valid TOML
+     */
     static Map<String, Object> parse(String text) {
         try {
-            return new TomlMapper().readValue(text, new TypeReference<HashMap<String, Object>>() {});
+            return read(text);
         } catch (JacksonException e) {
-            String where =
-                    e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
-            throw new IllegalArgumentException(where + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException(explain(text, e), e);
         }
     }
 
-    /** The text with the setting in place of the line that had it, or at its top. */
+    /** The line on which a valid text first defines the key. */
+    static Optional<Integer> lineOf(String text, String key) {
+        return find(text, key).map(TomlStatement::line);
+    }
+
+    /** Replaces the value of a key, or adds the key at the end. The text must not have tables. */
     static String set(String text, String key, Object value) {
-        Map<String, Object> wanted = new HashMap<>(parse(text));
-        wanted.put(key, value instanceof Collection<?> items ? new ArrayList<>(items) : value);
-        return edited(text, key, key + " = " + literal(value), wanted);
+        String newline = newline(text);
+        TomlStatement old = find(text, key).orElse(null);
+        if (old == null) {
+            boolean endsLine = text.isEmpty() || text.endsWith("\n");
+            return text + (endsLine ? "" : newline) + key + " = " + literal(value) + newline;
+        }
+        if (value.equals(read(old.in(text)).get(key))) return text;
+        TomlStatement.Token first = old.value().getFirst();
+        boolean isMultiLineArray =
+                first.text().equals("[") && old.tokens().getLast().line() > old.line();
+        if (isMultiLineArray && value instanceof Collection<?> items) {
+            return text.substring(0, first.start()) + multiLineArray(text, old, items) + text.substring(old.end());
+        }
+        return text.substring(0, old.start())
+                + lines(old.comments(), "", newline)
+                + text.substring(old.start(), first.start())
+                + literal(value)
+                + text.substring(old.end());
     }
 
-    /** The text without the setting. */
+    /** Removes a key and its value, and keeps the comments in and behind it. */
     static String remove(String text, String key) {
-        Map<String, Object> wanted = new HashMap<>(parse(text));
-        if (wanted.remove(key) == null) return text;
-        return edited(text, key, null, wanted);
+        TomlStatement old = find(text, key).orElse(null);
+        if (old == null) return text;
+        return text.substring(0, lineStart(text, old.start()))
+                + lines(old.comments(), "", newline(text))
+                + text.substring(old.end()).replaceFirst("^[ \\t]*(\\r?\\n)?", "");
     }
 
-    private static String edited(String text, String key, String newLine, Map<String, Object> wanted) {
-        List<String> lines = new ArrayList<>(text.lines().toList());
-        int at = lineOf(lines, key);
-        if (at >= 0 && newLine == null) lines.remove(at);
-        else if (at >= 0) lines.set(at, newLine);
-        else if (newLine != null) lines.add(endOfHeadComment(lines), newLine);
-        String edited = String.join("\n", lines) + "\n";
-        // A setting that spans lines or hides in a table is beyond a line's change: then the file is written anew.
-        return isSame(edited, wanted) ? edited : rewritten(wanted);
-    }
-
-    private static int lineOf(List<String> lines, String key) {
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).strip();
-            if (line.startsWith("[")) return -1;
-            int equals = line.indexOf('=');
-            if (equals > 0 && unquoted(line.substring(0, equals).strip()).equals(key)) return i;
-        }
-        return -1;
-    }
-
-    private static int endOfHeadComment(List<String> lines) {
-        int at = 0;
-        while (at < lines.size() && lines.get(at).startsWith("#")) at++;
-        return at;
-    }
-
-    private static boolean isSame(String text, Map<String, Object> wanted) {
-        try {
-            return parse(text).equals(wanted);
-        } catch (IllegalArgumentException e) {
-            return false;
+    /** An element of a multi-line array, with the comment lines above it and the comment behind it. */
+    private record Element(Object value, String literal, List<String> above, String behind) {
+        String format(String indent, String newline) {
+            return lines(above, indent, newline) + indent + literal + "," + behind + newline;
         }
     }
 
-    private static String rewritten(Map<String, Object> wanted) {
-        return new TomlMapper().writeValueAsString(wanted);
+    /** Writes one element per line. Comments move with their elements; those of removed elements stay at the end. */
+    private static String multiLineArray(String text, TomlStatement old, Collection<?> items) {
+        String newline = newline(text);
+        String indent = DEFAULT_INDENT;
+        String opening = "[";
+        List<Element> elements = new ArrayList<>();
+        List<String> loose = new ArrayList<>();
+        List<TomlStatement.Token> tokens = old.value();
+        for (int i = 1; i < tokens.size(); i++) {
+            TomlStatement.Token token = tokens.get(i);
+            TomlStatement.Token previous = tokens.get(i - 1);
+            boolean startsLine = token.line() > previous.line();
+            if (!token.isComment()) {
+                if (token.text().matches("[\\[\\]{},=]")) continue;
+                if (startsLine) indent = indentOf(text, token);
+                elements.add(new Element(valueOf(token), token.text(), List.copyOf(loose), ""));
+                loose.clear();
+            } else if (startsLine) {
+                loose.add(token.text());
+            } else if (elements.isEmpty()) {
+                opening += text.substring(previous.end(), token.end());
+            } else {
+                Element last = elements.removeLast();
+                String behind = last.behind() + text.substring(previous.end(), token.end());
+                elements.add(new Element(last.value(), last.literal(), last.above(), behind));
+            }
+        }
+        StringBuilder array = new StringBuilder(opening).append(newline);
+        for (Object item : items) {
+            Element element = elements.stream()
+                    .filter(known -> known.value().equals(item))
+                    .findFirst()
+                    .orElseGet(() -> new Element(item, literal(item), List.of(), ""));
+            elements.remove(element);
+            array.append(element.format(indent, newline));
+        }
+        for (Element removed : elements) {
+            array.append(lines(removed.above(), indent, newline));
+            if (!removed.behind().isEmpty())
+                array.append(indent + removed.behind().strip() + newline);
+        }
+        return array + lines(loose, indent, newline) + "]";
     }
 
-    private static String unquoted(String key) {
-        boolean isQuoted = key.length() >= 2 && (key.startsWith("\"") || key.startsWith("'"));
-        return isQuoted ? key.substring(1, key.length() - 1) : key;
+    /** The string that a token spells; any other token stands for itself. */
+    private static Object valueOf(TomlStatement.Token token) {
+        boolean isString = token.text().startsWith("\"") || token.text().startsWith("'");
+        return isString ? read("value = " + token.text()).getOrDefault("value", token) : token;
+    }
+
+    private static Optional<TomlStatement> find(String text, String key) {
+        return TomlStatement.split(text).stream()
+                .filter(statement -> read(statement.in(text)).containsKey(key))
+                .findFirst();
+    }
+
+    private static Map<String, Object> read(String text) {
+        return TOML.readValue(text, new TypeReference<LinkedHashMap<String, Object>>() {});
+    }
+
+    /** Finds the first statement that is invalid by itself or repeats a key. */
+    private static String explain(String text, JacksonException failure) {
+        Map<String, Integer> defined = new HashMap<>();
+        for (TomlStatement statement : TomlStatement.split(text)) {
+            String where = "line " + statement.line() + ": ";
+            try {
+                for (String key : read(statement.in(text)).keySet()) {
+                    Integer first = defined.putIfAbsent(key, statement.line());
+                    if (first != null) return where + "\"" + key + "\" is already set on line " + first;
+                }
+            } catch (JacksonException e) {
+                return where + likelyMistake(statement, statement.in(text)).orElse(e.getOriginalMessage());
+            }
+        }
+        if (text.matches("(?s).*\\r(?!\\n).*")) return "lines end in CR; save the file with LF or CRLF line endings";
+        String where = failure.getLocation() == null
+                ? ""
+                : "line " + failure.getLocation().getLineNr() + ": ";
+        return where + failure.getOriginalMessage();
+    }
+
+    private static Optional<String> likelyMistake(TomlStatement statement, String source) {
+        if (source.matches("(?s).*[\u2018-\u201f\u00ab\u00bb].*")) {
+            return Optional.of("typographic quotes are not allowed; use straight quotes (\")");
+        }
+        if (source.matches("(?s).*[\\p{Cf}\\p{Zs}&&[^ ]].*")) {
+            return Optional.of("it contains a non-breaking space or an invisible character; retype the line");
+        }
+        if (statement.value().isEmpty()) return Optional.of("expected NAME = VALUE");
+        String value = statement.value().getFirst().text();
+        if (value.matches("\".*\\\\.*")) {
+            return Optional.of("invalid escape sequence; put a value with backslashes in single quotes");
+        }
+        if (value.matches("\"[^\"]*|'[^']*")) return Optional.of("the closing quote is missing");
+        if (value.matches("[^\"'\\[{].*")) return Optional.of("the value must be in quotes");
+        return Optional.empty();
+    }
+
+    private static String lines(List<String> lines, String indent, String newline) {
+        return lines.stream().map(line -> indent + line + newline).collect(Collectors.joining());
+    }
+
+    private static String indentOf(String text, TomlStatement.Token token) {
+        return text.substring(lineStart(text, token.start()), token.start()).replaceAll("\\S", " ");
+    }
+
+    private static int lineStart(String text, int offset) {
+        return text.lastIndexOf('\n', offset) + 1;
+    }
+
+    private static String newline(String text) {
+        return text.contains("\r\n") ? "\r\n" : "\n";
     }
 
     private static String literal(Object value) {

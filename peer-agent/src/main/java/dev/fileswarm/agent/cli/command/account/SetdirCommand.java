@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import java.io.IOException;
@@ -25,7 +26,7 @@ public final class SetdirCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException {
-        Path wanted = surroundings().resolve(folder);
+        Path wanted = surroundings().resolve(Tilde.expand(folder, surroundings()));
         if (Files.exists(wanted) && !Files.isDirectory(wanted)) {
             throw CommandFailure.usage(wanted + " is a file, not a folder", "name the folder that it is in");
         }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -38,7 +39,7 @@ public final class SeedCommand extends AgentCommand {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        Path wanted = surroundings().resolve(folder);
+        Path wanted = surroundings().resolve(Tilde.expand(folder, surroundings()));
         if (!Files.isDirectory(wanted)) {
             throw CommandFailure.notFound(
                     "no-such-folder", "there is no folder " + wanted, "make it, or check the path");

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.shell.ShellConsole;
 import dev.fileswarm.agent.shell.ShellHost;
+import dev.fileswarm.agent.shell.ShellHost.Question;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +127,7 @@ final class CommandHost implements ShellHost {
     @Override
     public Optional<String> name() {
         try {
-            return Config.read(shell.home()).name();
+            return Config.read(shell.home(), shell.surroundings().userHome()).name();
         } catch (CommandFailure e) {
             return Optional.empty(); // every command says what is wrong with the settings
         }
