@@ -301,6 +301,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(ROOT + ".transport.tcp..", ROOT + ".transport.udp..", ROOT + ".localapi..")
+                .and()
+                .doNotHaveFullyQualifiedName(ROOT + ".tracker.TrackerProxy$DirectSockets")
                 .should()
                 .accessTargetWhere(useOfSockets)
                 .check(CLASSES);

@@ -25,6 +25,7 @@ import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.BanList;
 import dev.fileswarm.agent.people.People;
 import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentService;
@@ -98,6 +99,8 @@ public final class Agent implements AgentService, AutoCloseable {
     /** How often shared files that nobody reads are looked at, for those that were changed or deleted, and disks that were away. */
     private static final Duration RECHECK = Duration.ofSeconds(20);
 
+    private static final Duration NOTABLE_SKEW = Duration.ofMinutes(5);
+
     private final AgentSettings settings;
     private final TrackerClient tracker;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -120,6 +123,8 @@ public final class Agent implements AgentService, AutoCloseable {
     private final StreamDownloads streams;
     private final People people;
     private final BanList bans;
+    private final ExtraAddresses extraAddresses;
+    private final DuplicateIdentity duplicate;
 
     private Agent(AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told)
             throws AgentException, IOException {
@@ -148,9 +153,13 @@ public final class Agent implements AgentService, AutoCloseable {
             this.pool = open(pool(cluster, identity, told, transport, timers));
             open(people.start(pool, timers));
             bans.onChange(pool::blocksChanged);
+            this.duplicate = new DuplicateIdentity(settings.name(), identity.key(), transport, Clock.system());
             this.listener = open(listen(transport));
+            this.extraAddresses = new ExtraAddresses(
+                    settings.name(), tracker, () -> ExtraAddresses.candidates(settings), Clock.system());
             HostClaim claim = new HostClaim(settings, tracker);
-            PresenceListener heard = new PresenceListeners(standing, people.heartbeats(), claim);
+            PresenceListener heard =
+                    new PresenceListeners(duplicate, standing, people.heartbeats(), claim, extraAddresses);
             this.presence =
                     open(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
             people.watch(presence);
@@ -186,6 +195,8 @@ public final class Agent implements AgentService, AutoCloseable {
             recheckLater(open(Timers.start("recheck shared files")), this::recheckFiles);
             recheckLater(open(Timers.start("recheck shared trees")), this::recheckTrees);
             timers.every(HostClaim.PERIOD, claim::check);
+            timers.every(ExtraAddresses.CHECK_INTERVAL, extraAddresses::checkInBackground);
+            timers.after(ExtraAddresses.CHECK_INTERVAL, extraAddresses::start);
             isComplete = true;
         } finally {
             if (!isComplete) closeAll();
@@ -232,6 +243,7 @@ public final class Agent implements AgentService, AutoCloseable {
     /** From now on downloads outlive this agent; those that an earlier one was at are gone on with, and what they left is checked. */
     public void goOn() {
         jobs.becomeLongLived();
+        extraAddresses.start();
         serveLeft();
     }
 
@@ -267,7 +279,8 @@ public final class Agent implements AgentService, AutoCloseable {
                 pool.peers().size(),
                 pool.uploadedBytes(),
                 ProcessHandle.current().pid(),
-                settings.home().toString());
+                settings.home().toString(),
+                duplicate.isDetected() ? true : null);
     }
 
     @Override
@@ -278,7 +291,9 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public OfferReport offer(OfferRequest request, AgentListener told)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> shares.offer(request, told));
+        OfferReport report = DiskProblems.explaining(() -> shares.offer(request, told));
+        duplicate.awaitWarning().ifPresent(warning -> told.on(new AgentEvent.Note(warning)));
+        return report;
     }
 
     @Override
@@ -310,13 +325,21 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public FetchReport fetch(FetchRequest request, AgentListener told)
             throws AgentException, IOException, InterruptedException {
+        noteClockSkew(told);
         return DiskProblems.explaining(() -> jobs.fetch(request, told));
     }
 
     @Override
     public FetchReport stream(FetchRequest request, OutputStream out, AgentListener told)
             throws AgentException, IOException, InterruptedException {
+        noteClockSkew(told);
         return DiskProblems.explaining(() -> streams.stream(request, out, told));
+    }
+
+    private void noteClockSkew(AgentListener told) {
+        if (tracker.clock().skew().abs().compareTo(NOTABLE_SKEW) < 0) return;
+        told.on(new AgentEvent.Note(
+                "this machine's clock is " + tracker.clock().describeSkew() + "; correct the one that is wrong"));
     }
 
     @Override
@@ -405,7 +428,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     settings.bind().orElse(null),
                     settings.tcp().first(),
                     settings.tcp().last(),
-                    pool::accept);
+                    duplicate.watching(pool::accept));
         } catch (BindException e) {
             throw new AgentException(
                     AgentException.Kind.FAILED,
@@ -432,7 +455,7 @@ public final class Agent implements AgentService, AutoCloseable {
                 lanes,
                 new PoolListeners(told, people.links(), meetings),
                 PoolSettings.standard(settings.software()),
-                Clock.system(),
+                tracker.clock(),
                 timers);
     }
 

@@ -1,11 +1,14 @@
 package dev.fileswarm.agent.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+
 /**
  * How an agent stands.
  *
  * @param trackerState connected, or why not
  * @param tcpPort where peers reach it
  * @param udpPort where blocks reach it; null where it speaks no UDP
+ * @param duplicateIdentity true if another agent runs with the same name and key; otherwise null
  */
 public record AgentStatus(
         String name,
@@ -19,4 +22,5 @@ public record AgentStatus(
         int links,
         long uploadedBytes,
         long pid,
-        String home) {}
+        String home,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Boolean duplicateIdentity) {}

@@ -35,7 +35,7 @@ public final class Announcer {
     private final Runnable wake;
 
     private long epoch;
-    private boolean hasOvertaken; // an earlier run's epoch, whose clock was ahead, or somebody else's
+    private boolean hasOvertaken; // every earlier run's epoch, so a higher one is another agent's
     private long sequence;
     private boolean isFullDue;
     private boolean isProgressOnly = true; // all that has changed is how far unfinished contents are
@@ -181,6 +181,7 @@ public final class Announcer {
             hasOvertaken = true;
             return isOthers;
         }
+        hasOvertaken |= storedEpoch == epoch;
         long storedHere = storedEpoch == epoch ? storedSequence : 0;
         boolean isLost = false;
         Iterator<Map.Entry<ContentId, Holding>> all = holdings.entrySet().iterator();

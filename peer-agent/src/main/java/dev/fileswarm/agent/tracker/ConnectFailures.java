@@ -7,6 +7,8 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
@@ -70,10 +72,22 @@ final class ConnectFailures {
             }
             if (cause instanceof CertificateException || cause instanceof SSLPeerUnverifiedException) {
                 throw new TrackerUntrustedException(
-                        "the certificate of " + address.url() + " is from no authority that this machine trusts",
-                        failure);
+                        "the certificate of " + address.url() + " " + defect(address, cause), failure);
             }
         }
+    }
+
+    private static String defect(TrackerAddress address, Throwable rejection) {
+        if (rejection instanceof SSLPeerUnverifiedException) return "is not valid for the host name " + address.host();
+        for (Throwable cause = rejection; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateExpiredException) {
+                return "has expired (" + cause.getMessage() + "); renew it, or correct this machine's clock";
+            }
+            if (cause instanceof CertificateNotYetValidException) {
+                return "is not valid yet (" + cause.getMessage() + "); check this machine's clock";
+            }
+        }
+        return "is not signed by an authority that this machine trusts";
     }
 
     private static TrackerUnreachableException.Attempt slow(TrackerAddress address) {

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -12,28 +13,41 @@ import java.util.regex.Pattern;
  * characters that are worked out from the others.
  *
  * @param secret null in the link of an open tracker
+ * @param hasPort false if the address has the default port only because the link names none
  */
-public record JoinLink(TrackerAddress address, String secret) {
+public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
+    /** From the scheme to the first character that no link has, such as a closing quote or bracket. */
+    private static final Pattern PASTED =
+            Pattern.compile("(?i)https?://(?:\\[[^\\]]*])?[^\\]\\[<>()|*`'\"\\p{Pi}\\p{Pf}\\p{Pe}]*");
+
     private static final Pattern SECRET = Pattern.compile("[A-Za-z0-9_-]{28}");
     private static final int CHECK_CHARACTERS = 4;
     private static final int CHECK_BYTES = 3;
 
     /** @throws IllegalArgumentException saying what is wrong, if the text is no link */
     public static JoinLink parse(String text) {
-        String link = text.strip();
+        String link = extract(text);
         int fragment = link.indexOf('#');
         int dot = fragment < 0 ? -1 : link.indexOf('.', fragment);
-        if (dot < 0) return new JoinLink(TrackerAddress.parse(link), null);
+        if (dot < 0) return new JoinLink(TrackerAddress.parse(link), null, TrackerAddress.hasPort(link));
         String secret = link.substring(dot + 1);
-        if (secret.isEmpty()) {
-            throw new IllegalArgumentException("the link ends before its join secret");
-        }
+
         if (!SECRET.matcher(secret).matches() || !isWhole(secret)) {
-            throw new IllegalArgumentException("the join secret at the link's end is cut short or was changed");
+            throw new IllegalArgumentException("the secret at the end of the join link is incomplete or mistyped");
         }
         String address = link.substring(0, dot);
         return new JoinLink(
-                TrackerAddress.parse(address.endsWith("#") ? address.substring(0, dot - 1) : address), secret);
+                TrackerAddress.parse(address.endsWith("#") ? address.substring(0, dot - 1) : address),
+                secret,
+                TrackerAddress.hasPort(address));
+    }
+
+    /** Removes what chat and mail programs add to a link: quotes, brackets, line breaks, escapes and punctuation. */
+    private static String extract(String text) {
+        String plain = text.replaceAll("\\p{Cf}", "").replace("%23", "#").replaceAll("[\u2013\u2014]", "--");
+        Matcher link = PASTED.matcher(plain);
+        if (!link.find()) return text.strip();
+        return link.group().replaceAll("\\h*\\R\\h*|\\\\(?=[_#-])", "").replaceFirst("[\\h.,;:!?\u2026\u3002]+$", "");
     }
 
     private static boolean isWhole(String secret) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import java.time.Instant;
+import java.util.List;
 
 /**
  * What a heartbeat or an announcement is answered with.
@@ -10,6 +11,7 @@ import java.time.Instant;
  * @param tableVersion grows when who is online or what is offered has changed
  * @param bansVersion changes when a name is banned or let in again; null from a tracker that does not tell
  * @param credential a fresh one, or null while the last is young
+ * @param addresses where this peer is listed; null from a tracker that does not tell
  */
 public record Lease(
         Instant leaseUntil,
@@ -19,4 +21,5 @@ public record Lease(
         long tableVersion,
         Long bansVersion,
         String credential,
-        Instant credentialExpiresAt) {}
+        Instant credentialExpiresAt,
+        List<PeerEndpoint> addresses) {}

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.model.PeerAddress;
+import java.net.InetAddress;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,21 @@ import java.util.Optional;
  * @param udpPort 0 where the peer speaks no UDP
  */
 public record PeerEndpoint(String host, int tcpPort, int udpPort) {
+    /** The host as an IP address; empty for a host name, which is not resolved. */
+    public Optional<InetAddress> ipAddress() {
+        try {
+            return Optional.ofNullable(host).map(InetAddress::ofLiteral);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether only the machine itself can connect to this address. */
+    public boolean isLoopback() {
+        return "localhost".equalsIgnoreCase(host)
+                || ipAddress().filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
     /** The address, where it can be dialled. */
     public Optional<PeerAddress> dialable() {
         return tcpPort == 0 ? Optional.empty() : Optional.of(new PeerAddress(host, tcpPort, udpPort));

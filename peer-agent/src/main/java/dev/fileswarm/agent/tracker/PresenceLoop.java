@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.model.ContentId;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -12,6 +13,7 @@ final class PresenceLoop {
     private final PresenceListener listener;
     private final LongSupplier nanoClock;
     private boolean isSettled;
+    private boolean isListening;
     private volatile boolean isEnding;
     private volatile boolean isCheckAsked;
     private volatile boolean isTokenAsked;
@@ -78,6 +80,7 @@ final class PresenceLoop {
             Session session = calls.signIn();
             announcer.signedIn(nanoClock.getAsLong());
             isSettled = false;
+            isListening = hasPort(session.peer().addresses());
             boolean isBack = state.signedIn(nanoClock.getAsLong());
             listener.signedIn(session);
             if (isBack) listener.back();
@@ -118,13 +121,23 @@ final class PresenceLoop {
         long now = nanoClock.getAsLong();
         boolean hasLapsed = state.hasLapsed(now);
         boolean isBack = state.renewed(now);
-        if (announcer.stored(lease.epoch(), lease.sequence(), askedNanos)) listener.sharedIdentity();
-        else if (hasLapsed) announcer.tellEverything();
+        if (announcer.stored(lease.epoch(), lease.sequence(), askedNanos)) {
+            state.displaced(now);
+            listener.sharedIdentity();
+        } else if (hasLapsed) {
+            announcer.tellEverything();
+        }
+        if (isListening && lease.addresses() != null && !lease.addresses().isEmpty() && !hasPort(lease.addresses()))
+            state.unlisted(now);
         if (lease.credential() != null) listener.freshCredential(lease);
         listener.renewed(lease);
         if (!isSettled) listener.settled();
         isSettled = true;
         if (isBack) listener.back();
+    }
+
+    private static boolean hasPort(List<PeerEndpoint> addresses) {
+        return addresses.stream().anyMatch(address -> address != null && address.tcpPort() != 0);
     }
 
     private void failed(TrackerException failure) {

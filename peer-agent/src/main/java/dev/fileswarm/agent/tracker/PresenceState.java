@@ -22,12 +22,16 @@ final class PresenceState {
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long REFUSED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** Longer than a heartbeat interval, so that an agent that still competes for the name postpones the repair again. */
+    static final long REPAIR_DELAY_NANOS = TimeUnit.SECONDS.toNanos(12);
+
     private final RandomGenerator random;
     private boolean isSignedIn;
     private int failures;
     private int tokensEnded;
     private long notBeforeNanos;
     private long lastRenewedNanos;
+    private long repairNanos = Long.MAX_VALUE;
     private boolean isToldLost;
 
     /** Whether the present pause is to spare a tracker that seems to be away, and nobody else's wish. */
@@ -49,7 +53,7 @@ final class PresenceState {
     /** @param announceNanos when an announcement is due; {@link Long#MAX_VALUE} for never */
     Step next(long nowNanos, long announceNanos) {
         if (nowNanos < notBeforeNanos) return Step.WAIT;
-        if (!isSignedIn) return Step.SIGN_IN;
+        if (!isSignedIn || nowNanos >= repairNanos) return Step.SIGN_IN;
         // After a failure a heartbeat goes first: it is small, and tells what the tracker still knows.
         if (failures == 0 && announceNanos <= nowNanos) return Step.ANNOUNCE;
         if (failures > 0 || nowNanos >= lastRenewedNanos + HEARTBEAT_NANOS) return Step.HEARTBEAT;
@@ -59,7 +63,18 @@ final class PresenceState {
     /** When {@link #next} will say something other than WAIT, if nothing else happens. */
     long wakeNanos(long announceNanos) {
         if (!isSignedIn || failures > 0) return notBeforeNanos;
-        return Math.max(notBeforeNanos, Math.min(lastRenewedNanos + HEARTBEAT_NANOS, announceNanos));
+        return Math.max(
+                notBeforeNanos, Math.min(lastRenewedNanos + HEARTBEAT_NANOS, Math.min(announceNanos, repairNanos)));
+    }
+
+    /** Another agent has announced under this name. Once it is quiet, a new sign-in restores the ports and offers. */
+    void displaced(long nowNanos) {
+        repairNanos = nowNanos + REPAIR_DELAY_NANOS;
+    }
+
+    /** The tracker has lost this peer's port, as after a sign-in by a command in a copy of the home. */
+    void unlisted(long nowNanos) {
+        if (repairNanos == Long.MAX_VALUE) displaced(nowNanos);
     }
 
     boolean isSignedIn() {
@@ -69,6 +84,7 @@ final class PresenceState {
     /** @return whether this ends a time without a tracker that was told of */
     boolean signedIn(long nowNanos) {
         isSignedIn = true;
+        repairNanos = Long.MAX_VALUE;
         return reached(nowNanos);
     }
 

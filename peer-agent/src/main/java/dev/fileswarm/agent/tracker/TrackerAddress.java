@@ -1,8 +1,9 @@
 package dev.fileswarm.agent.tracker;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import okhttp3.HttpUrl;
 
 /**
  * Where a tracker is, and by which certificate it is known there.
@@ -19,22 +20,37 @@ public record TrackerAddress(boolean secure, String host, int port, CertificateP
     /** Where a tracker on this machine is unless told otherwise. */
     public static final TrackerAddress DEFAULT = new TrackerAddress(false, "127.0.0.1", DEFAULT_PORT, null);
 
+    /** Not {@code java.net.URI}, which refuses host names with an underscore. */
+    private static final Pattern SYNTAX = Pattern.compile(
+            "(?<scheme>(?i:https?))://(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>[0-9]{0,9}))?/?(?<rest>[^#]*)(?:#(?<pin>.*))?");
+
+    private static final Pattern HOST = Pattern.compile("\\[.+]|[\\p{L}\\p{N}._-]+");
     private static final String EXAMPLE = "expected http://HOST:PORT or https://HOST:PORT";
 
     /** @throws IllegalArgumentException saying what is wrong, if the text is no address of a tracker */
     public static TrackerAddress parse(String text) {
-        URI uri = uri(text);
-        String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
-        if (!scheme.equals("http") && !scheme.equals("https")) throw wrong(text, EXAMPLE);
-        if (uri.getHost() == null) throw wrong(text, "it names no host; " + EXAMPLE);
-        boolean hasMore = uri.getUserInfo() != null || uri.getQuery() != null || !hasNoPath(uri);
-        if (hasMore) throw wrong(text, "nothing may follow the port; " + EXAMPLE);
-        if (uri.getPort() == 0 || uri.getPort() > 65_535) throw wrong(text, "ports go from 1 to 65535");
-        boolean secure = scheme.equals("https");
-        CertificatePin pin = uri.getFragment() == null ? null : CertificatePin.parse(uri.getFragment());
-        if (pin != null && !secure) throw wrong(text, "a fingerprint needs https");
-        int port = uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
-        return new TrackerAddress(secure, uri.getHost().toLowerCase(Locale.ROOT), port, pin);
+        Matcher url = SYNTAX.matcher(text.strip());
+        if (!url.matches()) throw wrong(text, EXAMPLE);
+        String host = url.group("host").toLowerCase(Locale.ROOT);
+        if (!HOST.matcher(host).matches() || HttpUrl.parse("http://" + host) == null)
+            throw wrong(text, "invalid host; " + EXAMPLE);
+        if (!url.group("rest").isEmpty()) throw wrong(text, "unexpected text after the host; " + EXAMPLE);
+        int port = hasPort(text) ? Integer.parseInt(url.group("port")) : DEFAULT_PORT;
+        if (port == 0 || port > 65_535) throw wrong(text, "the port must be from 1 to 65535");
+        boolean secure = url.group("scheme").equalsIgnoreCase("https");
+        CertificatePin pin = url.group("pin") == null ? null : CertificatePin.parse(url.group("pin"));
+        if (pin != null && !secure) throw wrong(text, "a fingerprint requires https");
+        return new TrackerAddress(secure, host, port, pin);
+    }
+
+    /** Whether the text of an address names a port. */
+    public static boolean hasPort(String text) {
+        Matcher url = SYNTAX.matcher(text.strip());
+        return url.matches() && url.group("port") != null && !url.group("port").isEmpty();
+    }
+
+    TrackerAddress withPort(int newPort) {
+        return new TrackerAddress(secure, host, newPort, pin);
     }
 
     /** The address without the fingerprint, as requests and people use it. */
@@ -51,19 +67,7 @@ public record TrackerAddress(boolean secure, String host, int port, CertificateP
         return pin == null ? url() : url() + "#" + pin;
     }
 
-    private static URI uri(String text) {
-        try {
-            return new URI(text.strip());
-        } catch (URISyntaxException e) {
-            throw wrong(text, EXAMPLE);
-        }
-    }
-
-    private static boolean hasNoPath(URI uri) {
-        return uri.getPath() == null || uri.getPath().isEmpty() || uri.getPath().equals("/");
-    }
-
     private static IllegalArgumentException wrong(String text, String why) {
-        return new IllegalArgumentException("\"" + text + "\" is no address of a tracker: " + why);
+        return new IllegalArgumentException("invalid tracker address \"" + text + "\": " + why);
     }
 }

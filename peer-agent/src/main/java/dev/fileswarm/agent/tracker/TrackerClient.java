@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tracker;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -38,11 +39,19 @@ public final class TrackerClient implements AutoCloseable {
     private final PeopleClient people = new PeopleClient(this);
     private final ArtifactClient artifacts = new ArtifactClient(this);
     private final EventCalls events;
+    private final boolean usesProxy;
+    private final TrackerClock clock = new TrackerClock(Clock.system());
     private volatile String token;
     private volatile TokenRenewal renewal = TokenRenewal.NONE;
 
     public TrackerClient(List<TrackerAddress> addresses, CallPolicy policy, RetryListener listener) {
-        this.http = new TrackerHttp(addresses, policy, listener);
+        this(addresses, TrackerProxy.DIRECT, policy, listener);
+    }
+
+    public TrackerClient(
+            List<TrackerAddress> addresses, TrackerProxy proxy, CallPolicy policy, RetryListener listener) {
+        this.usesProxy = !proxy.equals(TrackerProxy.DIRECT);
+        this.http = new TrackerHttp(addresses, proxy, policy, listener);
         this.events = new EventCalls(http, this);
     }
 
@@ -51,6 +60,16 @@ public final class TrackerClient implements AutoCloseable {
     /** Where the tracker is, for people; of several addresses the one that answered last. */
     public String url() {
         return http.url();
+    }
+
+    /** Whether the tracker may see a proxy's address instead of this machine's. */
+    public boolean usesProxy() {
+        return usesProxy;
+    }
+
+    /** The tracker's time, as of the last {@link #info} or lease renewal. */
+    public TrackerClock clock() {
+        return clock;
     }
 
     /** From now on this address is asked first, and the others when it does not answer. It leads to the same cluster. */
@@ -98,7 +117,9 @@ public final class TrackerClient implements AutoCloseable {
 
     /** What the tracker says about itself; never needs a token. */
     public TrackerInfo info() throws TrackerException {
-        return get(new Query("/tracker"), INFO);
+        TrackerInfo info = get(new Query("/tracker"), INFO);
+        if (info.serverTime() != null) clock.synchronize(info.serverTime());
+        return info;
     }
 
     Challenge challenge(Purpose purpose, PeerName name) throws TrackerException {
@@ -143,11 +164,25 @@ public final class TrackerClient implements AutoCloseable {
         return Answers.read(send("PATCH", peerPath(self), new UpdateBody(tcpPort, udpPort, host)), PEER);
     }
 
+    /**
+     * Replaces this peer's extra IP addresses. The tracker lists those at which it finds this peer's key. An older tracker
+     * fails with {@link ProblemCode#NOT_FOUND}.
+     */
+    public PeerInfo setExtraAddresses(PeerName self, List<String> addresses) throws TrackerException {
+        Query query = new Query("/peers/" + Query.segment(self) + "/addresses");
+        return Answers.read(send("PUT", query, Map.of("addresses", addresses)), PEER);
+    }
+
     private record UpdateBody(Integer tcpPort, Integer udpPort, String host) {}
 
     /** Prolongs this peer's lease. */
     public Lease heartbeat(PeerName self) throws TrackerException {
-        return post("/peers/" + Query.segment(self) + "/heartbeat", Map.of(), LEASE);
+        return renewed(post("/peers/" + Query.segment(self) + "/heartbeat", Map.of(), LEASE));
+    }
+
+    private Lease renewed(Lease lease) {
+        if (lease.leaseUntil() != null) clock.synchronize(lease.leaseUntil().minusNanos(PresenceState.LEASE_NANOS));
+        return lease;
     }
 
     /** Gives a name up: this peer's own, or any for an operator. */
@@ -216,7 +251,8 @@ public final class TrackerClient implements AutoCloseable {
     public Lease announce(long epoch, long sequence, List<Announcement> announcements, boolean full)
             throws TrackerException {
         requireBounded(announcements);
-        return post("/announcements", new AnnounceBody(epoch, sequence, announcements, full ? true : null), LEASE);
+        return renewed(
+                post("/announcements", new AnnounceBody(epoch, sequence, announcements, full ? true : null), LEASE));
     }
 
     private record AnnounceBody(long epoch, long sequence, List<Announcement> announcements, Boolean full) {}

@@ -39,13 +39,13 @@ final class TrackerHttp implements AutoCloseable {
     private volatile int preferred;
     private volatile boolean closed;
 
-    TrackerHttp(List<TrackerAddress> addresses, CallPolicy policy, RetryListener listener) {
+    TrackerHttp(List<TrackerAddress> addresses, TrackerProxy proxy, CallPolicy policy, RetryListener listener) {
         if (addresses.isEmpty()) throw new IllegalArgumentException("at least one address of a tracker is needed");
         this.addresses = List.copyOf(addresses);
         this.policy = policy;
         this.listener = listener;
         // Without TLS it need not read all authorities that this machine trusts, which takes longer than most calls.
-        this.plain = new OkHttpClient.Builder()
+        this.plain = proxy.configure(new OkHttpClient.Builder())
                 .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
                 .connectTimeout(policy.connectTimeout())
                 .readTimeout(policy.callTimeout())

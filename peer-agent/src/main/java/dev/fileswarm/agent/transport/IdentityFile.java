@@ -3,14 +3,14 @@ package dev.fileswarm.agent.transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -19,7 +19,6 @@ import java.security.PublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -30,11 +29,6 @@ final class IdentityFile {
     private static final String PRIVATE = "PRIVATE KEY";
     private static final String PUBLIC = "PUBLIC KEY";
     private static final int MAX_BYTES = 16 * 1024;
-    private static final Set<PosixFilePermission> OTHERS = EnumSet.of(
-            PosixFilePermission.GROUP_READ,
-            PosixFilePermission.GROUP_WRITE,
-            PosixFilePermission.OTHERS_READ,
-            PosixFilePermission.OTHERS_WRITE);
 
     private IdentityFile() {}
 
@@ -73,18 +67,22 @@ final class IdentityFile {
     private static void create(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Files.createDirectories(folder);
+        FileModes.requireSupported(folder);
         Path fresh = folder.resolve(file.getFileName() + "." + UUID.randomUUID());
         PeerIdentity identity = PeerIdentity.generate();
         String pem = pem(PRIVATE, identity.privateKey().getEncoded())
                 + pem(PUBLIC, identity.publicKey().getEncoded());
         try {
             try (FileChannel channel = FileChannel.open(
-                    fresh, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnly(folder))) {
+                    fresh,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    FileModes.ownerOnly(folder))) {
                 ByteBuffer bytes = ByteBuffer.wrap(pem.getBytes(StandardCharsets.US_ASCII));
                 while (bytes.hasRemaining()) channel.write(bytes);
                 channel.force(true);
             }
-            Files.createLink(file, fresh);
+
+            publish(fresh, file);
         } catch (FileAlreadyExistsException e) {
             // another process was faster: its key is the one
         } catch (IOException e) {
@@ -94,28 +92,29 @@ final class IdentityFile {
         }
     }
 
-    private static FileAttribute<?>[] ownerOnly(Path folder) {
-        return isPosix(folder)
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-    }
-
-    private static void requirePrivate(Path file) throws IOException {
-        if (!isPosix(file.toAbsolutePath().getParent())) return;
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-        if (permissions.stream().anyMatch(OTHERS::contains)) {
-            throw new UnusableFileException(
-                    "the key in " + file + " can be read or changed by others ("
-                            + PosixFilePermissions.toString(permissions) + ")",
-                    "if nobody did: chmod 600 " + file,
-                    null);
+    /** Gives the new key its name, unless there is a key already. Without hard links, a lock makes check and rename one step. */
+    private static synchronized void publish(Path fresh, Path file) throws IOException {
+        try {
+            Files.createLink(file, fresh);
+        } catch (FileAlreadyExistsException e) {
+            throw e;
+        } catch (FileSystemException | UnsupportedOperationException noHardLinks) {
+            Path lock = file.resolveSibling(file.getFileName() + ".lock");
+            try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    FileLock _ = channel.lock()) {
+                Files.move(fresh, file);
+            }
         }
     }
 
-    private static boolean isPosix(Path folder) {
-        return folder.getFileSystem().supportedFileAttributeViews().contains("posix");
+    private static void requirePrivate(Path file) throws IOException {
+        if (!FileModes.isOpenToOthers(file)) return;
+        FileModes.requireSupported(file.toAbsolutePath().getParent());
+        String permissions = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+        throw new UnusableFileException(
+                "the key in " + file + " is accessible to other users (" + permissions + ")",
+                "if nobody has copied it: chmod 600 " + file,
+                null);
     }
 
     private static IOException damaged(Path file, String why, Exception cause) {

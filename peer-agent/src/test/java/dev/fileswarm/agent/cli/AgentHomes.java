@@ -29,9 +29,17 @@ public final class AgentHomes {
         return home;
     }
 
+    public FakeTracker tracker() {
+        return tracker;
+    }
+
     /** A home whose agent is online. */
     public CommandLineRunner online(String name) throws IOException {
-        CommandLineRunner home = registered(name);
+        return start(registered(name), name);
+    }
+
+    /** Starts the agent of a home, and waits until it is online. */
+    public CommandLineRunner start(CommandLineRunner home, String name) {
         agents.put(home, Thread.startVirtualThread(() -> home.run("peer", name, "--bind", "127.0.0.1")));
         Await.until(() -> Files.exists(home.home().resolve(LocalApiAddress.FILE_NAME))
                 && home.run("status").out().contains("connected"));

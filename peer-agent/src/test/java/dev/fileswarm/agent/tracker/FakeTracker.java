@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
@@ -61,6 +62,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         public int tcpPort;
         public int udpPort;
         public String host = "127.0.0.1";
+        public List<String> extraAddresses = List.of();
         public long epoch;
         public long sequence;
         public final Map<String, ChunkSet> holdings = new TreeMap<>();
@@ -240,6 +242,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
             case "DELETE sessions" -> signOut(request);
             case "GET peers" -> path.size() == 1 ? peerPage(request) : view(known(last), isSignedIn(request));
             case "PATCH peers" -> update(own(request, last), body);
+            case "PUT peers" -> setExtraAddresses(own(request, path.get(1)), body);
             case "DELETE peers" -> deregister(own(request, last));
             case "POST offers" -> offer(signedIn(request), body);
             case "GET offers" -> offerPage(request);
@@ -312,7 +315,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         prove("register", body, (String) body.get("key"));
         FakePeer peer = peer(name);
         if (peer != null && !peer.key.equals(body.get("key"))) throw new Refusal(409, "name-taken");
-        if (peer == null) peer = addPeer(name, PeerKey.parse((String) body.get("key")), true);
+        if (peer == null) peer = addPeer(name, PeerKey.parse((String) body.get("key")), false);
         return session(peer, body);
     }
 
@@ -343,19 +346,29 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     }
 
     private Object session(FakePeer peer, Map<String, Object> body) {
+        Object replaced = peer.online ? addresses(peer) : List.of();
+        peer.extraAddresses = List.of();
         peer.online = true;
         peer.tcpPort = (Integer) body.get("tcpPort");
         peer.udpPort = (Integer) body.get("udpPort");
         String token = "token-" + ++counter;
         tokens.put(token, peer.name);
-        Instant expires = Instant.ofEpochSecond(Instant.now().getEpochSecond() + 3_600);
+        Instant expires = Instant.ofEpochSecond(Instant.now().plus(clockAhead).getEpochSecond() + 3_600);
         return Map.of(
-                "name", peer.name,
-                "token", token,
-                "tokenExpiresAt", expires.toString(),
-                "credential", credential(peer, expires),
-                "credentialExpiresAt", expires.toString(),
-                "peer", view(peer, true));
+                "name",
+                peer.name,
+                "token",
+                token,
+                "tokenExpiresAt",
+                expires.toString(),
+                "credential",
+                credential(peer, expires),
+                "credentialExpiresAt",
+                expires.toString(),
+                "replacedAddresses",
+                replaced,
+                "peer",
+                view(peer, true));
     }
 
     private String credential(FakePeer peer, Instant expires) {
@@ -385,6 +398,12 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         }
         if (body.get("tcpPort") instanceof Integer port) peer.tcpPort = port;
         if (body.get("udpPort") instanceof Integer port) peer.udpPort = port;
+        return view(peer, true);
+    }
+
+    private Object setExtraAddresses(FakePeer peer, Map<String, Object> body) {
+        peer.extraAddresses = ((List<?>) body.get("addresses"))
+                .stream().map(String.class::cast).toList();
         return view(peer, true);
     }
 
@@ -447,7 +466,9 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         peer.online = true;
         return Map.of(
                 "leaseUntil",
-                Instant.now().plusSeconds(30).toString(),
+                Instant.now().plus(clockAhead).plusSeconds(30).toString(),
+                "addresses",
+                addresses(peer),
                 "epoch",
                 peer.epoch,
                 "sequence",
@@ -481,7 +502,10 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     }
 
     private static Object addresses(FakePeer peer) {
-        return List.of(Map.of("host", peer.host, "tcpPort", peer.tcpPort, "udpPort", peer.udpPort));
+        return Stream.concat(Stream.of(peer.host), peer.extraAddresses.stream())
+                .distinct()
+                .map(host -> Map.of("host", host, "tcpPort", peer.tcpPort, "udpPort", peer.udpPort))
+                .toList();
     }
 
     private Object offerPage(RecordedRequest request) {

@@ -56,6 +56,11 @@ class PresenceLoopTest {
         private boolean endsEveryToken;
         private long epoch;
         private long sequence;
+        private int tcpPort;
+
+        private List<PeerEndpoint> listing() {
+            return List.of(new PeerEndpoint("192.0.2.1", tcpPort, 0));
+        }
 
         @Override
         public Session signIn() throws TrackerException {
@@ -63,8 +68,9 @@ class PresenceLoopTest {
             if (down != null) throw down;
             if (refusal != null) throw refusal;
             isTokenGood = !endsEveryToken;
-            PeerInfo peer = new PeerInfo(new PeerName("alice"), null, true, null, null, null);
-            return new Session(peer.name(), "token", Instant.EPOCH, null, null, peer);
+            tcpPort = 4_000;
+            PeerInfo peer = new PeerInfo(new PeerName("alice"), null, true, null, null, listing());
+            return new Session(peer.name(), "token", Instant.EPOCH, null, null, peer, null);
         }
 
         @Override
@@ -75,23 +81,25 @@ class PresenceLoopTest {
 
         @Override
         public Lease announce(Announcer.Batch batch) throws TrackerException {
-            Lease lease = lease();
+            lease();
             batches.add(batch);
             if (batch.full()) holdings.clear();
             for (Announcement one : batch.announcements()) {
                 if (one.gone() == null) holdings.put(one.content(), one);
                 else holdings.remove(one.content());
             }
-            epoch = batch.epoch();
-            sequence = batch.sequence();
+            if (batch.epoch() >= epoch) {
+                epoch = batch.epoch();
+                sequence = batch.sequence();
+            }
             if (losesAnswers) throw gone();
-            return lease;
+            return lease();
         }
 
         private Lease lease() throws TrackerException {
             if (down != null) throw down;
             if (!isTokenGood) throw problem(401, "token-expired");
-            return new Lease(Instant.EPOCH, epoch, sequence, 0, 0, null, null, null);
+            return new Lease(Instant.EPOCH, epoch, sequence, 0, 0, null, null, null, listing());
         }
     }
 
@@ -294,16 +302,42 @@ class PresenceLoopTest {
     }
 
     @Test
-    void another_process_with_the_same_key_is_noticed() {
-        run(5);
+    void a_higher_epoch_of_an_earlier_run_is_not_taken_for_another_agent() {
         tracker.epoch = 1_000_000;
-        run(20);
-        assertThat(heard.words).as("it may be of an earlier run").doesNotContain("shared");
-        tracker.epoch = 2_000_000;
-        run(20);
+        run(60);
 
+        assertThat(heard.words).doesNotContain("shared");
+        assertThat(tracker.signIns).hasSize(1);
+        assertThat(tracker.epoch).isGreaterThan(1_000_000);
+    }
+
+    @Test
+    void another_agent_with_the_same_key_is_noticed_and_the_listing_is_repaired_within_a_lease_of_its_end() {
+        run(15);
+        for (int heartbeat = 0; heartbeat < 5; heartbeat++) {
+            run(heartbeat == 0 ? 0 : 10);
+            tracker.epoch += 1_000;
+            tracker.tcpPort = 5_000;
+        }
         assertThat(heard.words).contains("shared");
-        assertThat(tracker.batches.getLast().epoch()).isGreaterThan(2_000_000);
+        assertThat(tracker.signIns).as("no repair while the other agent runs").hasSize(1);
+
+        run(30);
+        assertThat(tracker.tcpPort).isEqualTo(4_000);
+        run(60);
+        assertThat(tracker.signIns).hasSize(2);
+    }
+
+    @Test
+    void a_port_that_a_sign_in_has_cleared_is_restored_and_one_that_the_user_has_changed_is_not() {
+        run(15);
+        tracker.tcpPort = 7_001;
+        run(60);
+        assertThat(tracker.tcpPort).isEqualTo(7_001);
+
+        tracker.tcpPort = 0;
+        run(30);
+        assertThat(tracker.tcpPort).isEqualTo(4_000);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,7 +13,13 @@ class TrackerAddressTest {
     private static final String SECRET = "ssssssssssssssssssssssss05uH";
 
     @ParameterizedTest
-    @ValueSource(strings = {"http://127.0.0.1:8420", "https://tracker.example:9000", "http://[::1]:8420"})
+    @ValueSource(
+            strings = {
+                "http://127.0.0.1:8420",
+                "https://tracker.example:9000",
+                "http://[::1]:8420",
+                "http://my_tracker:8420"
+            })
     void an_address_is_written_as_it_was_read(String text) {
         assertThat(TrackerAddress.parse(text)).hasToString(text);
         assertThat(TrackerAddress.parse(text + "/").url()).isEqualTo(text);
@@ -77,8 +84,52 @@ class TrackerAddressTest {
     @Test
     void a_join_link_that_was_cut_short_says_so() {
         assertThatThrownBy(() -> JoinLink.parse("https://h:1#" + PIN + "." + SECRET.substring(1)))
-                .hasMessageContaining("cut short");
-        assertThatThrownBy(() -> JoinLink.parse("https://h:1#" + PIN + "."))
-                .hasMessageContaining("ends before its join secret");
+                .hasMessageContaining("incomplete or mistyped");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "“LINK”",
+                "‘LINK’.",
+                "„LINK“",
+                "«LINK»",
+                "'LINK'",
+                "\"LINK\",",
+                "`LINK`",
+                "<LINK>",
+                "(LINK).",
+                "LINK.",
+                "LINK!",
+                "LINK。",
+                "**LINK**",
+                "\u200bLINK\u200e\u00a0",
+                "<LINK|the tracker>",
+                "[join](LINK)",
+                "fileswarm join 'LINK'"
+            })
+    void what_chat_and_mail_put_around_a_link_is_ignored(String pasted) {
+        for (String link :
+                List.of("https://h:1#" + PIN + "." + SECRET, "https://h#" + PIN, "http://[::1]", "http://h:1")) {
+            assertThat(JoinLink.parse(pasted.replace("LINK", link))).isEqualTo(JoinLink.parse(link));
+        }
+    }
+
+    @Test
+    void what_chat_and_mail_change_inside_a_link_is_undone() {
+        String link = "https://h:1#a--b_" + PIN.substring(5) + "." + SECRET;
+        for (String pasted : List.of(
+                link.replace("#", "%23"),
+                link.replace(".", "\r\n  ."),
+                link.replace("--", "—"),
+                link.replace("_", "\\_"))) {
+            assertThat(JoinLink.parse(pasted)).isEqualTo(JoinLink.parse(link));
+        }
+    }
+
+    @Test
+    void a_link_knows_whether_it_names_a_port() {
+        assertThat(JoinLink.parse("https://h#." + SECRET).hasPort()).isFalse();
+        assertThat(JoinLink.parse("https://[::1]:8420#." + SECRET).hasPort()).isTrue();
     }
 }

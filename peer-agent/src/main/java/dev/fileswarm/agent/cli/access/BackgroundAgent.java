@@ -66,6 +66,14 @@ public final class BackgroundAgent {
             if (running.isPresent()) return running.get();
             String name = invocation.config().name().orElseThrow(() -> noName(invocation));
             SignedOut.refuse(invocation);
+            Optional<String> service = service(invocation);
+            if (service.isPresent()) {
+                throw CommandFailure.failed(
+                        "service-not-running",
+                        "the system service is not running",
+                        null,
+                        "sudo systemctl start " + service.get());
+            }
             return start(invocation, name, limits);
         } finally {
             STARTING.unlock();
@@ -95,8 +103,15 @@ public final class BackgroundAgent {
 
     /** Starts one that serves as soon as this process's own has ended, and does not wait for it. */
     static void startToFollow(Invocation invocation, PeerName self, LimitOptions limits) throws IOException {
+        if (service(invocation).isPresent()) return;
         launch(invocation, self.value(), limits);
         tellStarted(invocation, self.value());
+    }
+
+    /** The systemd unit that owns this home's agent, which no command may then start by itself. */
+    private static Optional<String> service(Invocation invocation) {
+        return Optional.ofNullable(invocation.surroundings().environment().get("FILESWARM_SERVICE"))
+                .filter(unit -> !unit.isEmpty());
     }
 
     private static void tellStarted(Invocation invocation, String name) {

@@ -59,7 +59,7 @@ public final class ContentResolver {
         Map<ContentId, String> candidates;
         try {
             candidates = byName(text, owner);
-            if (ContentId.looksLikePrefix(lower(text))) candidates.putAll(byPrefix(lower(text)));
+            if (ContentId.looksLikePrefix(lower(text))) byPrefix(lower(text)).forEach(candidates::putIfAbsent);
         } catch (TrackerUnreachableException e) {
             candidates = fromCache(text, owner);
             if (candidates.isEmpty()) throw e;
@@ -143,9 +143,9 @@ public final class ContentResolver {
         new TableFile(invocation.home().tableFile()).read().ifPresent(seen -> {
             for (FileRow row : seen.rows()) {
                 if (owner != null && !owner.value().equalsIgnoreCase(row.owner())) continue;
-                boolean isMeant =
-                        names.contains(row.name()) || (isPrefix && row.content().startsWith(lower(text)));
-                if (isMeant) found.put(row.contentId(), row.name());
+                if (names.contains(row.name())) found.put(row.contentId(), row.name());
+                else if (isPrefix && row.content().startsWith(lower(text)))
+                    found.putIfAbsent(row.contentId(), row.name());
             }
         });
         return found;

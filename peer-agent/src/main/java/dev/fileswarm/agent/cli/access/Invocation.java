@@ -8,12 +8,17 @@ import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerProbe;
+import dev.fileswarm.agent.tracker.TrackerProxy;
 import dev.fileswarm.agent.tracker.TrackerUnreachableException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** One run of one command: what it works with, made when it is first asked for. Used by one thread. */
 public final class Invocation implements AutoCloseable {
     private final Surroundings surroundings;
     private final GlobalOptions options;
+    private final Set<String> reportedRetries = ConcurrentHashMap.newKeySet();
     private Output output;
     private Home home;
     private Config config;
@@ -39,7 +44,7 @@ public final class Invocation implements AutoCloseable {
         return options;
     }
 
-    public Output output() {
+    public synchronized Output output() {
         if (output == null) output = Output.of(surroundings, options);
         return output;
     }
@@ -66,7 +71,11 @@ public final class Invocation implements AutoCloseable {
 
     /** The tracker, asked in nobody's name. */
     public TrackerClient tracker() {
-        if (client == null) client = new TrackerClient(trackers().addresses(), CallPolicy.QUICK, this::tellRetry);
+        if (client == null) {
+            TrackerProxy proxy = Trackers.proxy(this);
+            trackers = trackers().withPorts(new TrackerProbe(proxy));
+            client = new TrackerClient(trackers.addresses(), proxy, CallPolicy.QUICK, this::tellRetry);
+        }
         return client;
     }
 
@@ -77,6 +86,7 @@ public final class Invocation implements AutoCloseable {
     }
 
     public void tellRetry(TrackerUnreachableException.Attempt failure, int attempt, int of) {
+        if (!reportedRetries.add(failure.address().url() + " " + attempt)) return;
         output().note(failure.address().url() + ": " + failure.why() + "; trying again (" + attempt + " of " + of
                 + ")");
     }

@@ -56,7 +56,7 @@ public final class LimitOptions {
     private static Long rate(String given, String key, Config config) {
         if (given != null) return Rates.parse(given, "--" + key);
         return config.text(key)
-                .map(text -> Rates.parse(text, "\"" + key + "\" in the settings:"))
+                .map(text -> Rates.parse(text, config.locate(key)))
                 .orElse(0L);
     }
 }

@@ -8,9 +8,12 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.store.PrivateFiles;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.SignOn;
+import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerProbe;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.tracker.TrackerProxy;
 import dev.fileswarm.agent.transport.PeerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +24,7 @@ public final class Member {
     private final Invocation invocation;
     private final TrackerClient tracker;
     private boolean isTokenSet;
+    private boolean hasTracker;
 
     Member(Invocation invocation, TrackerClient tracker) {
         this.invocation = invocation;
@@ -35,6 +39,7 @@ public final class Member {
 
     /** Makes a call that strangers may make at an open tracker: in this peer's name where it has one. */
     public <T> T read(Call<T> call) throws IOException {
+        requireTracker();
         useStoredToken();
         try {
             return call.make(tracker);
@@ -44,6 +49,22 @@ public final class Member {
         }
         signIn();
         return call.make(tracker);
+    }
+
+    /** In a fresh home with no tracker on this machine, fails in the way that makes a terminal prompt for the join link. */
+    private void requireTracker() {
+        if (hasTracker) return;
+        boolean canPrompt = invocation.surroundings().answers().isPerson() && !invocation.options().json;
+        hasTracker = !canPrompt
+                || invocation.trackers().isNamed()
+                || name().isPresent()
+                || new TrackerProbe(TrackerProxy.DIRECT).responds(TrackerAddress.DEFAULT);
+        if (hasTracker) return;
+        throw CommandFailure.notAllowed(
+                "not-signed-in",
+                "you have not joined a tracker yet",
+                "no tracker is running on this machine",
+                "join one: fileswarm join 'LINK'; or start one: fileswarm tracker");
     }
 
     /** Makes a call in this peer's name. */
@@ -64,11 +85,7 @@ public final class Member {
             try {
                 return new PeerName(text);
             } catch (IllegalArgumentException e) {
-                throw CommandFailure.failed(
-                        "bad-config",
-                        "\"name\" in " + invocation.home().configFile() + " is no name",
-                        e.getMessage(),
-                        "correct that line");
+                throw invocation.config().invalid("name", e.getMessage());
             }
         });
     }

@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Starts the agent of a home within the process of a command. */
 public final class OwnAgent {
@@ -44,22 +45,7 @@ public final class OwnAgent {
             throws IOException, AgentException {
         Home home = invocation.home();
         PrivateFiles.createFolder(home.folder());
-        Config config = invocation.config();
-        AgentSettings settings = new AgentSettings(
-                name,
-                home.folder(),
-                home.keyFile(),
-                home.knownPeersFile(),
-                home.storeFolder(),
-                config.text("join-secret"),
-                address(bind != null ? Optional.of(bind) : config.text("bind")),
-                ports != null ? listening(ports) : forwarded(PortRange.configured(config), config.port("tcp-port")),
-                ports != null
-                        ? listening(ports)
-                        : forwarded(PortRange.configuredForUdp(config), config.port("udp-port")),
-                config.text("host"),
-                limits.orConfigured(config),
-                "fileswarm " + Program.version());
+        AgentSettings settings = settings(invocation, name, ports, bind, limits);
         BoundedLog log = new BoundedLog(home.agentLog());
         return Agent.start(
                 settings,
@@ -69,6 +55,34 @@ public final class OwnAgent {
                     lines.accept(line);
                     log.bound();
                 }));
+    }
+
+    /** The settings that an agent would start with. Fails if any of them is invalid. */
+    public static AgentSettings settings(Invocation invocation, PeerName name) {
+        return settings(invocation, name, null, null, LimitOptions.NONE);
+    }
+
+    private static AgentSettings settings(
+            Invocation invocation, PeerName name, PortRange ports, String bind, LimitOptions limits) {
+        Home home = invocation.home();
+        Config config = invocation.config();
+        return new AgentSettings(
+                name,
+                home.folder(),
+                home.keyFile(),
+                home.knownPeersFile(),
+                home.storeFolder(),
+                config.text("join-secret"),
+                bind != null
+                        ? Optional.of(address(bind, () -> "--bind"))
+                        : config.text("bind").map(text -> address(text, () -> config.locate("bind"))),
+                ports != null ? listening(ports) : forwarded(PortRange.configured(config), config.port("tcp-port")),
+                ports != null
+                        ? listening(ports)
+                        : forwarded(PortRange.configuredForUdp(config), config.port("udp-port")),
+                config.text("host"),
+                limits.orConfigured(config),
+                "fileswarm " + Program.version());
     }
 
     /** Opens the agent to other commands of the home and to the browser. */
@@ -84,16 +98,14 @@ public final class OwnAgent {
         return new PortSettings(range.first(), range.last(), from.orElse(0));
     }
 
-    private static Optional<InetAddress> address(Optional<String> bind) {
-        return bind.map(text -> {
-            try {
-                return InetAddress.getByName(text);
-            } catch (UnknownHostException e) {
-                throw CommandFailure.usage(
-                        "there is no address \"" + text + "\" to listen on",
-                        "give one of this machine's, or leave it out");
-            }
-        });
+    private static InetAddress address(String text, Supplier<String> where) {
+        try {
+            return InetAddress.getByName(text);
+        } catch (UnknownHostException e) {
+            throw CommandFailure.usage(
+                    "invalid address \"" + text + "\" for " + where.get(),
+                    "use an address of this machine, or omit it to listen on all");
+        }
     }
 
     /** Shares the session with other commands of the home. */

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.SignedOut;
+import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -12,21 +13,29 @@ import dev.fileswarm.agent.daemon.KnownCluster;
 import dev.fileswarm.agent.localapi.AgentEndedException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.store.PrivateFiles;
 import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.JoinLink;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerInfo;
+import dev.fileswarm.agent.tracker.TrackerProbe;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.tracker.TrackerProxy;
 import dev.fileswarm.agent.tracker.TrackerUnreachableException;
+import dev.fileswarm.agent.transport.FileModes;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -50,7 +59,7 @@ import picocli.CommandLine.Parameters;
 public final class JoinCommand extends Command {
     private static final int MAX_NAMESAKES = 20;
 
-    @Parameters(index = "0", paramLabel = "LINK", description = "The whole link, in quotes.")
+    @Parameters(index = "0", paramLabel = "LINK", description = "The join link, in quotes; - reads it from stdin.")
     String link;
 
     @Option(names = "--name", paramLabel = "NAME", description = "Take this name at once, as \"register NAME\" does.")
@@ -61,10 +70,11 @@ public final class JoinCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException {
-        JoinLink parsed = parse();
+        TrackerProxy proxy = Trackers.proxy(invocation());
+        JoinLink parsed = withPort(parse(), proxy);
         TrackerInfo info;
         try (TrackerClient tracker =
-                new TrackerClient(List.of(parsed.address()), CallPolicy.QUICK, invocation()::tellRetry)) {
+                new TrackerClient(List.of(parsed.address()), proxy, CallPolicy.QUICK, invocation()::tellRetry)) {
             info = tracker.info();
         } catch (TrackerUnreachableException e) {
             throw unreachable(parsed, e);
@@ -130,7 +140,17 @@ public final class JoinCommand extends Command {
                 "give one: --name NAME behind the link");
     }
 
-    private JoinLink parse() {
+    private static JoinLink withPort(JoinLink parsed, TrackerProxy proxy) {
+        if (parsed.hasPort()) return parsed;
+        return new JoinLink(new TrackerProbe(proxy).choosePort(parsed.address()), parsed.secret(), true);
+    }
+
+    private JoinLink parse() throws IOException {
+        if (link.equals("-")) {
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(surroundings().in(), StandardCharsets.UTF_8));
+            link = Objects.requireNonNullElse(in.readLine(), "");
+        }
         try {
             return JoinLink.parse(link);
         } catch (IllegalArgumentException e) {
@@ -181,7 +201,11 @@ public final class JoinCommand extends Command {
         Map<String, Object> settings = new HashMap<>();
         settings.put("trackers", addresses);
         settings.put("tracker-id", info.trackerId());
-        if (parsed.secret() != null) settings.put("join-secret", parsed.secret());
+        if (parsed.secret() != null) {
+            PrivateFiles.createFolder(home().folder());
+            FileModes.requireSupported(home().folder());
+            settings.put("join-secret", parsed.secret());
+        }
         config().set(settings);
     }
 

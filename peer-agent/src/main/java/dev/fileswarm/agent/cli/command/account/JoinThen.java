@@ -20,7 +20,7 @@ public record JoinThen(List<String> join, List<String> then) {
     static final String DEFAULT_NAME_OPTION = "--default-name";
 
     private static final Set<String> VALUE_OPTIONS = Set.of("--home", "--as", "--tracker", "--name");
-    private static final Set<String> SHARED_OPTIONS = Set.of("--home", "--as", "--json", "-q", "--quiet");
+    private static final Set<String> SHARED_OPTIONS = Set.of("--home", "--as", "--system", "--json", "-q", "--quiet");
 
     /** The two commands, if the line is a {@code join} that another command follows. */
     public static Optional<JoinThen> split(List<String> arguments, Map<String, String> environment) {
@@ -30,7 +30,8 @@ public record JoinThen(List<String> join, List<String> then) {
         int words = 0;
         for (int i = 0; i < arguments.size(); i++) {
             String argument = arguments.get(i);
-            if (!argument.startsWith("-") && ++words == 3) { // join, the link, and what follows
+            if ((!argument.startsWith("-") || argument.equals("-"))
+                    && ++words == 3) { // join, the link, and what follows
                 join.addAll(List.of(DEFAULT_NAME_OPTION, OwnName.suggested(environment)));
                 then.addAll(arguments.subList(i, arguments.size()));
                 return Optional.of(new JoinThen(join, then));

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.service.AgentException;
-import java.io.IOException;
+import dev.fileswarm.agent.model.Count;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,25 +24,25 @@ import picocli.CommandLine;
         })
 public final class DoctorCommand extends Command {
     @Override
-    protected ExitStatus run() throws IOException, AgentException {
+    protected ExitStatus run() throws InterruptedException {
         List<Finding> findings = new Examination(invocation()).findings();
         for (Finding finding : findings) show(finding);
         long wrong = findings.stream().filter(finding -> !finding.isFine()).count();
         output().result(Map.of("problems", wrong));
         if (wrong > 0) {
             throw CommandFailure.failed(
-                    "problems-found",
-                    wrong == 1 ? "one thing is wrong" : wrong + " things are wrong",
-                    null,
-                    "what stands below each, from the top");
+                    "problems-found", Count.of(wrong, "problem") + " found", null, "fix them in the order listed");
         }
-        output().line("all is well");
+        output().line(output().wording("No problems found", "all is well"));
         return ExitStatus.OK;
     }
 
     private void show(Finding finding) {
-        output().line(String.format(
-                "%-5s %-10s %s", finding.isFine() ? "ok" : "WRONG", finding.about(), finding.found()));
+        String verdict = finding.isFine() ? "ok" : output().wording("FAIL", "WRONG");
+        String text = output().wording(finding.summary(), finding.found());
+        output().line(
+                        (finding.isFine() ? Style.SUCCESS : Style.ERROR).of(String.format("%-5s", verdict)),
+                        Style.PLAIN.of(String.format(" %-10s %s", finding.about(), text)));
         if (finding.why() != null) output().line("        why: " + finding.why());
         String whatToTry = invocation().advice().complete(finding.whatToTry());
         if (whatToTry != null) output().line("        try: " + whatToTry);

@@ -2,40 +2,37 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.home.Home;
-import dev.fileswarm.agent.cli.home.PortRange;
 import dev.fileswarm.agent.cli.home.SessionFile;
-import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.daemon.AgentSettings;
+import dev.fileswarm.agent.daemon.StartCheck;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.AgentStatus;
-import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerInfo;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
-import dev.fileswarm.agent.transport.tcp.FreePort;
+import dev.fileswarm.agent.transport.FileModes;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** Looks at what this home needs, one thing after the other; none of it is changed. */
 final class Examination {
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(30);
     private static final long LITTLE_ROOM_BYTES = 1L << 30;
+
+    /** Stands in for the name while the other settings of a home without one are checked. */
+    private static final PeerName NO_NAME = new PeerName("unnamed");
 
     private final Invocation invocation;
     private final Home home;
@@ -47,21 +44,22 @@ final class Examination {
     }
 
     private interface Look {
-        Finding look() throws IOException, AgentException;
+        Finding look() throws IOException, AgentException, InterruptedException;
     }
 
-    List<Finding> findings() {
+    List<Finding> findings() throws InterruptedException {
         look("home", this::home);
         TrackerInfo[] tracker = new TrackerInfo[1];
         look("tracker", () -> tracker(tracker));
         look("clock", () -> clock(tracker[0]));
         look("credential", () -> credential(tracker[0]));
-        look("ports", () -> ports(tracker[0]));
+        boolean isSignedIn = findings.getLast().isFine();
+        look("ports", () -> new Reachability(invocation, settings(), isSignedIn ? tracker[0] : null).check());
         look("disk", this::disk);
         return findings;
     }
 
-    private void look(String about, Look look) {
+    private void look(String about, Look look) throws InterruptedException {
         try {
             findings.add(look.look());
         } catch (IOException | AgentException | RuntimeException e) {
@@ -69,33 +67,34 @@ final class Examination {
         }
     }
 
-    private Finding home() throws IOException {
-        invocation.config(); // fails where it cannot be read
-        if (!Files.exists(home.folder())) {
-            return Finding.fine("home", home.folder() + " is not there yet; fileswarm register NAME makes it");
-        }
-        for (Path secret : List.of(home.keyFile(), home.sessionFile(), home.configFile())) {
-            if (!Files.exists(secret) || !isOpenToOthers(secret)) continue;
-            return Finding.wrong(
-                    "home",
-                    secret + " can be read by others",
-                    "it was copied or changed by hand",
-                    "chmod 600 " + secret);
-        }
-        if (!Files.isWritable(home.folder())) {
-            return Finding.wrong(
-                    "home", home.folder() + " cannot be written", "it belongs to somebody else", "check who owns it");
-        }
-        return Finding.fine("home", home.folder().toString());
+    private AgentSettings settings() {
+        return OwnAgent.settings(invocation, invocation.member().name().orElse(NO_NAME));
     }
 
-    private static boolean isOpenToOthers(Path file) throws IOException {
-        try {
-            return !PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
-                    .endsWith("------");
-        } catch (UnsupportedOperationException e) {
-            return false; // a file system without owners
+    private Finding home() throws IOException, AgentException {
+        AgentSettings settings = settings();
+        invocation.config().sharedFolder(); // no agent needs it, but offer does
+        if (!Files.exists(home.folder())) {
+            return Finding.fine("home", home.folder() + " is not there yet; fileswarm register NAME makes it")
+                    .onTerminal(home.folder() + " does not exist yet");
         }
+        FileModes.requireSupported(home.folder());
+        for (Path secret : List.of(home.keyFile(), home.sessionFile(), home.configFile())) {
+            if (!Files.isRegularFile(secret) || !FileModes.isOpenToOthers(secret)) continue;
+            return Finding.wrong(
+                    "home", secret + " can be read by others", "it may hold a secret", "chmod 600 " + secret);
+        }
+        for (Path folder : List.of(home.folder(), home.logFolder(), home.storeFolder())) {
+            if (!Files.exists(folder) || (Files.isDirectory(folder) && Files.isWritable(folder))) continue;
+            return Finding.wrong(
+                            "home",
+                            folder + " cannot be written",
+                            "it is not a folder that this user may write to",
+                            "ls -ld " + folder)
+                    .onTerminal("cannot write to " + folder);
+        }
+        StartCheck.checkFiles(settings, BackgroundAgent.running(home).isPresent());
+        return Finding.fine("home", home.folder().toString());
     }
 
     private Finding tracker(TrackerInfo[] answer) throws IOException, AgentException {
@@ -104,10 +103,11 @@ final class Examination {
         Optional<String> joined = home.trackerId();
         if (joined.isPresent() && !joined.get().equals(answer[0].trackerId())) {
             return Finding.wrong(
-                    "tracker",
-                    url + " is not the one that this home belongs to",
-                    "it calls itself " + answer[0].trackerId() + ", and this home was signed in at " + joined.get(),
-                    "check the address; another tracker needs another home: --home DIR");
+                            "tracker",
+                            url + " is not the one that this home belongs to",
+                            "its id is " + answer[0].trackerId() + ", but this home joined " + joined.get(),
+                            "check the address, or use a separate --home DIR for this tracker")
+                    .onTerminal(url + " is not the tracker that this home joined");
         }
         return Finding.fine(
                 "tracker",
@@ -116,95 +116,55 @@ final class Examination {
 
     private Finding clock(TrackerInfo tracker) {
         if (tracker == null || tracker.serverTime() == null) {
-            return Finding.fine("clock", "not compared: the tracker does not answer");
+            return Finding.fine("clock", "not compared: the tracker does not answer")
+                    .onTerminal("not checked: the tracker is unreachable");
         }
         Duration off = Duration.between(tracker.serverTime(), Instant.now());
         if (off.abs().compareTo(CLOCK_TOLERANCE) <= 0) {
             return Finding.fine("clock", "within " + Math.max(1, off.abs().toSeconds()) + " s of the tracker's");
         }
         return Finding.wrong(
-                "clock",
-                "this clock is " + off.abs().toSeconds() + " s " + (off.isNegative() ? "behind" : "ahead of")
-                        + " the tracker's",
-                "peers judge credentials by the time, and refuse one that seems to have expired",
-                "set the clock, here or there: timedatectl set-ntp true");
+                        "clock",
+                        "this clock is " + off.abs().toSeconds() + " s " + (off.isNegative() ? "behind" : "ahead of")
+                                + " the tracker's",
+                        "an agent with a wrong clock can reject valid credentials as expired",
+                        "set the clock of whichever machine is wrong: timedatectl set-ntp true")
+                .onTerminal("this machine's clock is "
+                        + invocation.tracker().clock().describeSkew());
     }
 
     private Finding credential(TrackerInfo tracker) throws IOException {
         Optional<PeerName> name = invocation.member().name();
         if (name.isEmpty()) {
             return Finding.wrong(
-                    "credential",
-                    "this home has no name at a tracker yet",
-                    "without one it can only look around",
-                    BackgroundAgent.howToGetName(invocation));
+                            "credential",
+                            "this home has no name at a tracker yet",
+                            "a name is needed to share and download",
+                            BackgroundAgent.howToGetName(invocation))
+                    .onTerminal("not registered");
         }
-        if (tracker == null) return Finding.fine("credential", name.get() + "; not tried: the tracker does not answer");
+        if (tracker == null)
+            return Finding.fine("credential", name.get() + "; not tried: the tracker does not answer")
+                    .onTerminal("not checked: the tracker is unreachable");
         PeerInfo self;
         try {
             self = invocation.member().write(asked -> asked.peer(name.get()));
         } catch (TrackerProblemException e) {
             if (!e.is(ProblemCode.UNKNOWN_PEER)) throw e;
             return Finding.wrong(
-                    "credential",
-                    "the tracker does not know " + name.get() + " any more",
-                    "the name was given up, perhaps by an operator, or the tracker began anew",
-                    "fileswarm register " + name.get());
+                            "credential",
+                            "the tracker does not know " + name.get() + " any more",
+                            "the name was deregistered, or the tracker's data was reset",
+                            "fileswarm register " + name.get())
+                    .onTerminal(name.get() + " is no longer registered");
         }
         String expiry = new SessionFile(home.sessionFile())
                 .read()
                 .map(SessionFile.Stored::credentialExpiresAt)
                 .map(until -> ", credential until " + until)
                 .orElse("");
-        return Finding.fine("credential", "signed in as " + self.name() + expiry);
-    }
-
-    private Finding ports(TrackerInfo tracker) throws IOException, AgentException {
-        Optional<AgentService> agent = BackgroundAgent.running(home);
-        if (agent.isEmpty()) return freePort();
-        AgentStatus status = agent.get().status();
-        String here = "the agent listens on " + StatusCommand.ports(status);
-        if (tracker == null) return Finding.fine("ports", here);
-        PeerInfo self = invocation.member().write(asked -> asked.peer(new PeerName(status.name())));
-        if (self.addresses().isEmpty()) {
-            return Finding.wrong(
-                    "ports", here + ", but the tracker knows no address", "it is not online", "fileswarm status");
-        }
-        PeerEndpoint known = self.addresses().getFirst();
-        // The tracker dials an address that it is told before it believes it: the one that it has anyway tells if it
-        // can.
-        invocation.member().write(asked -> asked.update(self.name(), known.tcpPort(), null, known.host()));
-        return Finding.fine(
-                "ports", here + ", and the tracker has reached it at " + known.host() + " port " + known.tcpPort());
-    }
-
-    private Finding freePort() throws IOException {
-        PortRange range = PortRange.configured(invocation.config());
-        OptionalInt free = FreePort.find(bind(), range.first(), range.last());
-        if (free.isPresent()) {
-            String which =
-                    range.equals(PortRange.ANY) ? "any free one will do" : "port " + free.getAsInt() + " is free";
-            return Finding.fine("ports", "no agent runs; " + which);
-        }
-        return Finding.wrong(
-                "ports",
-                "no port from " + range.first() + " to " + range.last() + " is free",
-                "other programs listen there",
-                "give a larger \"port-range\" in " + home.configFile());
-    }
-
-    private InetAddress bind() {
-        return invocation
-                .config()
-                .text("bind")
-                .map(text -> {
-                    try {
-                        return InetAddress.getByName(text);
-                    } catch (UnknownHostException e) {
-                        throw CommandFailure.usage("\"bind\" is no address: " + text, "correct " + home.configFile());
-                    }
-                })
-                .orElse(null);
+        return Finding.fine("credential", "signed in as " + self.name() + expiry)
+                .onTerminal("signed in as " + self.name());
     }
 
     private Finding disk() throws IOException {
@@ -215,15 +175,19 @@ final class Examination {
         String room = Sizes.of(here.getUsableSpace()) + " free here";
         if (here.isReadOnly()) {
             return Finding.wrong(
-                    "disk", "nothing can be written here", "the file system is read-only", "fetch --into DIR");
+                            "disk",
+                            "nothing can be written here",
+                            "the file system is read-only",
+                            "download elsewhere: fileswarm get FILE --into DIR")
+                    .onTerminal("cannot write to the current folder");
         }
         if (Math.min(store.getUsableSpace(), here.getUsableSpace()) < LITTLE_ROOM_BYTES) {
             return Finding.wrong(
                     "disk",
                     room + ", " + Sizes.of(store.getUsableSpace()) + " at " + folder,
-                    "downloads need the room of the whole file, and the store some of its own",
-                    "make room, or fetch elsewhere: get --into DIR");
+                    "less than 1 GiB is free",
+                    "free some space, or download elsewhere: fileswarm get FILE --into DIR");
         }
-        return Finding.fine("disk", room);
+        return Finding.fine("disk", room).onTerminal(Sizes.of(here.getUsableSpace()) + " free in the current folder");
     }
 }

@@ -1,24 +1,37 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code doctor} found about one thing.
+ * The result of one check of {@code doctor}.
  *
  * @param about home, tracker, clock, credential, ports or disk
- * @param why null where there is nothing to say
- * @param whatToTry null where there is nothing to do
+ * @param found the text for pipes and JSON, which scripts may match
+ * @param summary the text for a terminal
  */
-record Finding(String about, boolean isFine, String found, String why, String whatToTry) {
+@NullMarked
+record Finding(
+        String about,
+        boolean isFine,
+        String found,
+        String summary,
+        @Nullable String why,
+        @Nullable String whatToTry) {
     static Finding fine(String about, String found) {
-        return new Finding(about, true, found, null, null);
+        return new Finding(about, true, found, found, null, null);
     }
 
-    static Finding wrong(String about, String found, String why, String whatToTry) {
-        return new Finding(about, false, found, why, whatToTry);
+    static Finding wrong(String about, String found, @Nullable String why, @Nullable String whatToTry) {
+        return new Finding(about, false, found, found, why, whatToTry);
     }
 
     static Finding of(String about, CommandFailure failure) {
-        return wrong(about, failure.getMessage(), failure.why(), failure.whatToTry());
+        return wrong(about, String.valueOf(failure.getMessage()), failure.why(), failure.whatToTry());
+    }
+
+    Finding onTerminal(String text) {
+        return new Finding(about, isFine, found, text, why, whatToTry);
     }
 }

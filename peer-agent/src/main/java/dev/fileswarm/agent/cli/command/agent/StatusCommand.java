@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
@@ -35,6 +36,7 @@ public final class StatusCommand extends Command {
         output().line(Count.of(status.shares(), "file") + " shared, " + Count.of(status.downloads(), "download")
                 + " running, "
                 + Sizes.of(status.uploadedBytes()) + " given to others");
+        if (Boolean.TRUE.equals(status.duplicateIdentity())) output().warn(DuplicateIdentity.warning(status.name()));
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
         output().result(fields);

@@ -107,7 +107,7 @@ class DoctorCommandTest {
 
             assertThat(there.run("doctor").out())
                     .containsPattern("WRONG disk +.* free here")
-                    .contains("try: make room, or fetch elsewhere");
+                    .contains("try: free some space");
             disk.makeReadOnly();
             assertThat(there.run("doctor").out())
                     .containsPattern("WRONG disk +nothing can be written here")

@@ -1,0 +1,233 @@
+package dev.fileswarm.agent.cli.command.agent;
+
+import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.Member;
+import dev.fileswarm.agent.daemon.AgentSettings;
+import dev.fileswarm.agent.daemon.DuplicateIdentity;
+import dev.fileswarm.agent.daemon.HomeLock;
+import dev.fileswarm.agent.daemon.PortSettings;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.AgentStatus;
+import dev.fileswarm.agent.tracker.OfferFilter;
+import dev.fileswarm.agent.tracker.Page;
+import dev.fileswarm.agent.tracker.PeerEndpoint;
+import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.TrackerInfo;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.transport.tcp.FreePort;
+import dev.fileswarm.agent.transport.tcp.MachineAddresses;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code ports} check of {@code doctor}: whether other members can connect to this peer. */
+@NullMarked
+final class Reachability {
+    private static final String ABOUT = "ports";
+
+    /** An agent that has just started is still advertising its addresses. */
+    private static final int MAX_POLLS = 10;
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    private final Invocation invocation;
+    private final Member member;
+    private final AgentSettings settings;
+    private final @Nullable TrackerInfo tracker;
+
+    /** The tracker is null if it is unreachable or this home is not signed in there. */
+    Reachability(Invocation invocation, AgentSettings settings, @Nullable TrackerInfo tracker) {
+        this.invocation = invocation;
+        this.member = invocation.member();
+        this.settings = settings;
+        this.tracker = tracker;
+    }
+
+    Finding check() throws IOException, AgentException, InterruptedException {
+        Optional<AgentService> agent = BackgroundAgent.running(invocation.home());
+        return agent.isPresent() ? ofRunning(agent.get().status()) : ofStopped();
+    }
+
+    private Finding ofStopped() throws IOException {
+        InetAddress bind = settings.bind().orElse(null);
+        if (bind != null && FreePort.find(bind, 0, 0).isEmpty()) {
+            return wrong(
+                    "cannot listen on " + bind.getHostAddress(),
+                    "it is not an address of this machine",
+                    "correct " + invocation.config().locate("bind"));
+        }
+        PortSettings ports = settings.tcp();
+        OptionalInt free = FreePort.find(bind, ports.first(), ports.last());
+        if (free.isEmpty()) {
+            return wrong(
+                    "no port from " + ports.first() + " to " + ports.last() + " is free",
+                    "other programs are using them",
+                    "set a larger \"port-range\" in " + invocation.home().configFile());
+        }
+        if (bind != null && bind.isLoopbackAddress() && settings.host().isEmpty() && mayHaveRemoteMembers()) {
+            return wrong(
+                    "other machines cannot connect to this peer",
+                    "the agent is set to listen on " + bind.getHostAddress() + " only",
+                    "remove " + invocation.config().locate("bind"));
+        }
+        if (tracker != null && hasOffers()) {
+            return wrong(
+                    "the agent is not running",
+                    "nobody can download the files that you offer from this machine",
+                    "start it: fileswarm peer");
+        }
+        return Finding.fine(
+                        ABOUT,
+                        "no agent runs; "
+                                + (ports.first() == 0
+                                        ? "any free one will do"
+                                        : "port " + free.getAsInt() + " is free"))
+                .onTerminal("not tested: the agent is not running");
+    }
+
+    private Finding ofRunning(AgentStatus status) throws IOException, InterruptedException {
+        if (Boolean.TRUE.equals(status.duplicateIdentity())) {
+            return wrong(
+                    DuplicateIdentity.problem(status.name()),
+                    DuplicateIdentity.CAUSE,
+                    DuplicateIdentity.cure(status.name()));
+        }
+        String listening = "the agent listens on " + StatusCommand.ports(status);
+        if (tracker == null) return Finding.fine(ABOUT, listening);
+        List<PeerEndpoint> listed = listing();
+        if (listed.stream().allMatch(address -> address.tcpPort() == 0)) {
+            return wrong(
+                            listening + ", but the tracker knows no address",
+                            "the agent is not online",
+                            "fileswarm status")
+                    .onTerminal("the tracker has no address for this peer");
+        }
+        if (isLocalOnly(listed) && mayHaveRemoteMembers()) {
+            for (int polls = 0; polls < MAX_POLLS && isLocalOnly(listed); polls++) {
+                Thread.sleep(POLL_INTERVAL);
+                listed = listing();
+            }
+            if (isLocalOnly(listed)) return localOnly(listed.getFirst());
+        }
+        PeerEndpoint reached = verify(listed);
+        Optional<Finding> isolated = otherIpVersion(listed);
+        if (isolated.isPresent()) return isolated.get();
+        String reachable = listed.stream()
+                .dropWhile(address -> !address.equals(reached))
+                .flatMap(address -> address.dialable().stream())
+                .map(Object::toString)
+                .collect(Collectors.joining(", "));
+        return Finding.fine(
+                        ABOUT,
+                        listening + ", and the tracker has reached it at " + reached.host() + " port "
+                                + reached.tcpPort())
+                .onTerminal(
+                        "reachable at " + reachable + (reached.isLoopback() ? " (tested from this machine only)" : ""));
+    }
+
+    /** Has the tracker connect to the first address, or else to the others: the first may be that of a proxy. */
+    private PeerEndpoint verify(List<PeerEndpoint> listed) throws IOException {
+        PeerEndpoint first = listed.getFirst();
+        try {
+            member.write(client -> client.update(settings.name(), first.tcpPort(), null, first.host()));
+            return first;
+        } catch (TrackerProblemException e) {
+            List<String> extra = listed.stream()
+                    .skip(1)
+                    .filter(Reachability::isOfThisMachine)
+                    .map(PeerEndpoint::host)
+                    .toList();
+            if (!e.is(ProblemCode.HOST_NOT_VERIFIED)
+                    || extra.isEmpty()
+                    || !invocation.tracker().usesProxy()) throw e;
+            return member.write(client -> client.setExtraAddresses(settings.name(), extra)).addresses().stream()
+                    .filter(address -> extra.contains(address.host()))
+                    .findFirst()
+                    .orElseThrow(() -> e);
+        }
+    }
+
+    private Finding localOnly(PeerEndpoint listed) {
+        return wrong(
+                "other machines cannot connect to this peer",
+                "it is listed only at " + listed.host()
+                        + ": the agent listens on loopback, or reaches the tracker through a tunnel or a proxy",
+                "check \"bind\" and --bind, or set \"host\" in "
+                        + invocation.home().configFile() + "; then restart the agent");
+    }
+
+    /** Finds an online agent that has no IP version in common with this one. */
+    private Optional<Finding> otherIpVersion(List<PeerEndpoint> listed) throws IOException {
+        Set<String> own = ipVersions(listed);
+        if (own.size() != 1) return Optional.empty();
+        return online().stream()
+                .filter(peer -> ipVersions(peer.addresses()).size() == 1
+                        && !ipVersions(peer.addresses()).equals(own))
+                .findFirst()
+                .map(peer -> wrong(
+                        peer.name() + " may be unable to connect to this peer",
+                        "this peer is listed only with " + own.iterator().next() + ", and " + peer.name()
+                                + " only with "
+                                + ipVersions(peer.addresses()).iterator().next(),
+                        "give one of the two machines both IP versions, and let the tracker connect to it over both"));
+    }
+
+    /** Empty if that cannot be told, as for a host name. */
+    private static Set<String> ipVersions(List<PeerEndpoint> addresses) {
+        if (addresses.stream().anyMatch(address -> address.ipAddress().isEmpty())) return Set.of();
+        return addresses.stream()
+                .filter(address -> address.tcpPort() != 0 && !address.isLoopback())
+                .map(address -> address.host().contains(":") ? "IPv6" : "IPv4")
+                .collect(Collectors.toSet());
+    }
+
+    /** A tracker that serves the network is closed by default; an open one shows it by having a remote member. */
+    private boolean mayHaveRemoteMembers() throws IOException {
+        if (tracker == null) return false;
+        return !tracker.open()
+                || online().stream()
+                        .map(PeerInfo::addresses)
+                        .anyMatch(addresses ->
+                                !addresses.isEmpty() && addresses.stream().noneMatch(PeerEndpoint::isLoopback));
+    }
+
+    private boolean hasOffers() throws IOException {
+        if (HomeLock.isHeld(settings.home())) return false; // a download's own agent serves meanwhile
+        PeerName self = settings.name();
+        return !member.read(client -> client.offers(OfferFilter.named(null, self), null, 1))
+                .items()
+                .isEmpty();
+    }
+
+    private List<PeerEndpoint> listing() throws IOException {
+        return member.write(client -> client.peer(settings.name())).addresses();
+    }
+
+    private List<PeerInfo> online() throws IOException {
+        return member.write(client -> client.peers(true, null, null, Page.MAX_LIMIT))
+                .items();
+    }
+
+    private static boolean isLocalOnly(List<PeerEndpoint> addresses) {
+        return !addresses.isEmpty() && addresses.stream().allMatch(PeerEndpoint::isLoopback);
+    }
+
+    private static boolean isOfThisMachine(PeerEndpoint address) {
+        return address.ipAddress().filter(MachineAddresses.routable()::contains).isPresent();
+    }
+
+    private static Finding wrong(String found, String why, String whatToTry) {
+        return Finding.wrong(ABOUT, found, why, whatToTry);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.fileswarm.agent.tracker;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds out whether a tracker runs at an address, with one anonymous request and no retries. */
+@NullMarked
+public final class TrackerProbe {
+    private static final CallPolicy ONE_TRY = new CallPolicy(
+            1, Duration.ZERO, Duration.ZERO, CallPolicy.QUICK.connectTimeout(), CallPolicy.QUICK.callTimeout());
+
+    private final TrackerProxy proxy;
+
+    public TrackerProbe(TrackerProxy proxy) {
+        this.proxy = proxy;
+    }
+
+    /** Whether a tracker responds. A refusal or an untrusted certificate counts, so that the real request reports it. */
+    public boolean responds(TrackerAddress address) {
+        try (TrackerClient client = new TrackerClient(List.of(address), proxy, ONE_TRY, RetryListener.NONE)) {
+            client.info();
+            return true;
+        } catch (TrackerUnreachableException | UnreadableAnswerException e) {
+            return false;
+        } catch (TrackerException e) {
+            return true;
+        }
+    }
+
+    /** For an address written without a port: keeps the default port, unless only the scheme's own port responds. */
+    public TrackerAddress choosePort(TrackerAddress address) {
+        return choosePort(address, address.secure() ? 443 : 80);
+    }
+
+    TrackerAddress choosePort(TrackerAddress address, int fallbackPort) {
+        TrackerAddress fallback = address.withPort(fallbackPort);
+        return !responds(address) && responds(fallback) ? fallback : address;
+    }
+}
