@@ -16,33 +16,32 @@ servers:
 security:
 - token: []
 tags:
-- description: What an operator's token is for; it is in the tracker's data folder.
-  name: operator
+- description: "Blocked peers cannot send you messages or open private links, and\
+    \ see you as offline. They are not notified."
+  name: blocks
 - description: Named folders with signed versions.
   name: artifacts
 - description: "To one, or to everybody online. They are kept until the receiver acknowledges\
     \ them."
   name: messages
+- description: "Registration, presence and addresses."
+  name: peers
+- description: "The tracker's identity, version and access mode."
+  name: tracker
 - description: "What happens, as it happens."
   name: events
 - description: Signing in and out.
   name: sessions
-- description: "What two peers need for a private link, which goes straight between\
-    \ them."
-  name: introductions
 - description: "Which files there are, and who says so."
   name: offers
-- description: What a client has to know before anything else.
-  name: tracker
+- description: Keys and addresses for a direct private link between two peers.
+  name: introductions
+- description: Bans. Changes require the operator token from the tracker's data folder.
+  name: operator
 - description: "What the files are: bytes, by their id, and who holds them."
   name: contents
 - description: Who holds which chunks.
   name: swarm
-- description: "Whom one wants to have nothing to do with. They cannot send one messages\
-    \ or ask for private links, and see one as offline; they are not told."
-  name: blocks
-- description: "Who takes part, and who is here."
-  name: peers
 paths:
   /api/v1/announcements:
     post:
@@ -1386,11 +1385,11 @@ paths:
       - artifacts
   /api/v1/bans:
     get:
-      description: "For everybody signed in: a credential that is out cannot be taken\
-        \ back, so each peer refuses the names and keys listed here."
+      description: "Available to every signed-in peer. Credentials cannot be revoked,\
+        \ so peers enforce bans themselves."
       operationId: listBans
       parameters:
-      - description: The 'next' of the page before.
+      - description: The `next` cursor of the previous page.
         in: query
         name: after
         required: false
@@ -1502,11 +1501,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: List who is banned
+      summary: List banned names
       tags:
       - operator
   /api/v1/bans/{name}:
     delete:
+      description: Also lifts the bans of other names with the same key.
       operationId: unbanPeer
       parameters:
       - example: ann
@@ -1618,13 +1618,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: "Lift a ban, also of the other names of the key"
+      summary: Lift a ban
       tags:
       - operator
     put:
-      description: "Its tokens end, it is offline, and neither the name nor its key\
-        \ can register or sign in. Peers that reach the tracker refuse it from their\
-        \ next heartbeat on. Its offers stay until the name is deregistered."
+      description: "Revokes the tokens of every name with that key, and blocks their\
+        \ registration and sign-in. Other peers reject them from their next heartbeat.\
+        \ Offers remain until the name is deregistered."
       operationId: banPeer
       parameters:
       - example: ann
@@ -1736,14 +1736,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: "Ban a name, and its key with all names it has"
+      summary: Ban a name and its key
       tags:
       - operator
   /api/v1/blocks:
     get:
       operationId: listBlocks
       parameters:
-      - description: The 'next' of the page before.
+      - description: The `next` cursor of the previous page.
         in: query
         name: after
         required: false
@@ -1873,7 +1873,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: "Whom one has blocked, by name"
+      summary: List the peers that you have blocked
       tags:
       - blocks
   /api/v1/blocks/{name}:
@@ -2001,13 +2001,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Lift a block
+      summary: Unblock a peer
       tags:
       - blocks
     put:
-      description: "It covers messages, private links and presence, now and after\
-        \ a deregistration with the same key in between. A name without a key is covered\
-        \ until it is given up."
+      description: "Covers messages, private links and presence. The block follows\
+        \ the key, so it survives deregistration. For a name without a key, it lasts\
+        \ until that name is deregistered."
       operationId: block
       parameters:
       - example: ann
@@ -2330,8 +2330,8 @@ paths:
       - messages
   /api/v1/challenges:
     post:
-      description: "Registering with a key and signing in answer a challenge. Any\
-        \ tracker of the same store takes the answer, once, within a minute."
+      description: "Registering with a key and signing in both require a signed nonce.\
+        \ It is valid once, for one minute, at any tracker of the cluster."
       operationId: createChallenge
       requestBody:
         content:
@@ -3178,8 +3178,9 @@ paths:
       - events
   /api/v1/introductions:
     post:
-      description: "For a private link: both need a key (no-key). The other one gets\
-        \ the event 'introduction' with the same about the caller."
+      description: Returns what is needed to open a private link. Both peers need
+        a key (no-key). The other peer receives the caller's details in an `introduction`
+        event.
       operationId: introduce
       requestBody:
         content:
@@ -3353,7 +3354,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Be introduced to a peer online
+      summary: Request an introduction to an online peer
       tags:
       - introductions
   /api/v1/messages:
@@ -4332,21 +4333,21 @@ paths:
     get:
       operationId: listPeers
       parameters:
-      - description: "Only those online, or only those offline."
+      - description: Return only online peers (true) or only offline peers (false).
         in: query
         name: online
         required: false
         schema:
           type: boolean
-      - description: "Only those who were here within this time: seconds, or ISO 8601\
-          \ such as PT10M."
+      - description: "Return only peers seen within this period, in seconds or as\
+          \ an ISO 8601 duration such as PT10M."
         example: PT10M
         in: query
         name: since
         required: false
         schema:
           type: string
-      - description: The 'next' of the page before.
+      - description: The `next` cursor of the previous page.
         in: query
         name: after
         required: false
@@ -4461,14 +4462,14 @@ paths:
       security:
       - token: []
       - {}
-      summary: List peers by name
+      summary: List peers
       tags:
       - peers
     post:
-      description: "With a key, answering a challenge for the purpose 'register':\
-        \ the name is that key's until it is deregistered, and registering it again\
-        \ with the same key signs in (200). Without a key the name may read and talk,\
-        \ is never a source, and lapses after 24 hours unused."
+      description: "With a key, sign a challenge for the purpose `register`. The name\
+        \ then belongs to that key until it is deregistered, and registering it again\
+        \ signs in (200). A name without a key can read and send messages, cannot\
+        \ serve files, and expires after 24 hours without use."
       operationId: registerPeer
       requestBody:
         content:
@@ -4497,13 +4498,13 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Session"
-          description: The name was the caller's already; signed in.
+          description: "The caller already owned the name, and is signed in."
         "201":
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/Session"
-          description: "Registered, and signed in."
+          description: Registered and signed in.
         "400":
           content:
             application/problem+json:
@@ -4659,9 +4660,9 @@ paths:
       - peers
   /api/v1/peers/{name}:
     delete:
-      description: "One's own, or any as an operator: its offers, what it holds and\
-        \ its tokens go, and the name is free. May be repeated with the token that\
-        \ it ended, while nobody has taken the name again."
+      description: "Releases your own name, or any name for an operator, and removes\
+        \ its offers, holdings and tokens. Can be repeated with the revoked token\
+        \ until the name is registered again."
       operationId: deregisterPeer
       parameters:
       - example: ben
@@ -4782,7 +4783,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Give a name up
+      summary: Deregister a name
       tags:
       - peers
     get:
@@ -4904,12 +4905,12 @@ paths:
       security:
       - token: []
       - {}
-      summary: Look a peer up
+      summary: Get a peer
       tags:
       - peers
     patch:
-      description: What is absent stays. The address of the connection is always among
-        a peer's addresses.
+      description: Omitted fields are unchanged. The source address of your connection
+        is always listed.
       operationId: updateAddresses
       parameters:
       - example: ann
@@ -5080,13 +5081,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Change one's own ports and host
+      summary: Change your ports and host
       tags:
       - peers
   /api/v1/peers/{name}/heartbeat:
     post:
-      description: Renews the lease for 30 seconds; every 10 is a good rhythm. An
-        announcement does so too.
+      description: Keeps the peer online for 30 seconds; send one every 10 seconds.
+        An announcement also renews the lease.
       operationId: heartbeat
       parameters:
       - example: ben
@@ -5245,14 +5246,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Stay online
+      summary: Renew your lease
       tags:
       - peers
   /api/v1/sessions:
     post:
-      description: "Answers a challenge for the purpose 'sign-in'. Gives a token for\
-        \ 24 hours and a credential, and the peer is online. Tokens from before stay\
-        \ valid."
+      description: "Takes a signed challenge for the purpose `sign-in`. Returns a\
+        \ credential and a token that is valid for 24 hours, and marks the peer online.\
+        \ Earlier tokens stay valid."
       operationId: signIn
       requestBody:
         content:
@@ -5414,8 +5415,8 @@ paths:
       - sessions
   /api/v1/sessions/current:
     delete:
-      description: "The token of this request ends, and the peer is offline at once.\
-        \ The name stays its own. May be repeated with the token that it ended."
+      description: Revokes the token of this request and marks the peer offline. The
+        name stays registered. Can be repeated with the revoked token.
       operationId: signOut
       responses:
         "204":
@@ -5521,6 +5522,7 @@ paths:
       - sessions
   /api/v1/tracker:
     get:
+      description: Never requires a token.
       operationId: getTracker
       responses:
         "200":
@@ -5605,7 +5607,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
       security: []
-      summary: "What this tracker is; needs no token, ever"
+      summary: Get information about the tracker
       tags:
       - tracker
 components:
@@ -6056,19 +6058,19 @@ components:
       properties:
         host:
           type: string
-          description: "A host name or IP address of one's own, which counts after\
-            \ the tracker has dialled its TCP port and found the registered key, until\
-            \ the next signing in; empty to take it back; absent to leave it."
+          description: A host name or IP address to advertise until the next sign-in.
+            The tracker verifies it by connecting to the TCP port and checking the
+            key. Empty to clear; omit to keep.
           maxLength: 253
           minLength: 0
         tcpPort:
           type: integer
           format: int32
-          description: 1024 to 65535; 0 for none; absent to leave it.
+          description: "1024 to 65535, or 0 for none. Omit to keep the current port."
         udpPort:
           type: integer
           format: int32
-          description: 1024 to 65535; 0 for none; absent to leave it.
+          description: "1024 to 65535, or 0 for none. Omit to keep the current port."
     Announcement:
       type: object
       additionalProperties: false
@@ -6153,11 +6155,10 @@ components:
           format: date-time
         key:
           type: string
-          description: "The key that the name had, which is banned with it; absent\
-            \ when it had none."
+          description: The key that is banned with the name; absent if it had none.
         name:
           type: string
-          description: In lower case.
+          description: "The banned name, in lower case."
           example: mallory
       required:
       - bannedAt
@@ -6167,7 +6168,7 @@ components:
       properties:
         name:
           type: string
-          description: Who is blocked.
+          description: The blocked peer.
           example: ann
         since:
           type: string
@@ -6226,7 +6227,7 @@ components:
           format: date-time
         nonce:
           type: string
-          description: Works once.
+          description: A single-use value to sign.
         trackerId:
           type: string
       required:
@@ -6335,36 +6336,36 @@ components:
         bansVersion:
           type: integer
           format: int64
-          description: "Changes when a name is banned or let in again: read the bans\
-            \ anew then."
+          description: Changes when a ban is added or lifted. Reload the bans when
+            it does.
         credential:
           type: string
-          description: "A fresh one, when the last one given out is past half its\
-            \ life."
+          description: "A new credential, present once the last one is past half its\
+            \ lifetime."
         credentialExpiresAt:
           type: string
           format: date-time
         epoch:
           type: integer
           format: int64
-          description: Of the newest announcement that is stored; 0 before the first.
+          description: Epoch of the latest stored announcement; 0 before the first.
         leaseUntil:
           type: string
           format: date-time
-          description: Until then the peer counts as online.
+          description: When the lease expires.
         sequence:
           type: integer
           format: int64
-          description: Of the newest announcement that is stored. A peer that is ahead
-            announces again.
+          description: Sequence number of the latest stored announcement. Resend any
+            later ones.
         tableVersion:
           type: integer
           format: int64
-          description: Grows when who is online or what is offered has changed.
+          description: Increases when presence or offers change.
         waitingMessages:
           type: integer
           format: int64
-          description: Messages that wait in the inbox.
+          description: Number of messages in the inbox.
       required:
       - bansVersion
       - epoch
@@ -6379,11 +6380,11 @@ components:
         epoch:
           type: integer
           format: int64
-          description: Of the newest announcement sent; it changes nothing.
+          description: From the latest announcement sent. Informational only.
         sequence:
           type: integer
           format: int64
-          description: Of the newest announcement sent; it changes nothing.
+          description: From the latest announcement sent. Informational only.
     Holder:
       type: object
       properties:
@@ -6449,15 +6450,14 @@ components:
       properties:
         credential:
           type: string
-          description: "The cluster's signed word that the other name has this key,\
-            \ for when the tracker is away. Payload and signature, each in base64url,\
-            \ with a dot between."
+          description: "Binds the other peer's name to its key, signed by the cluster.\
+            \ Payload and signature in base64url, separated by a dot."
         credentialExpiresAt:
           type: string
           format: date-time
         peer:
           $ref: "#/components/schemas/Peer"
-          description: "The other one, with key and addresses."
+          description: "The other peer, with its key and addresses."
       required:
       - credential
       - credentialExpiresAt
@@ -6468,7 +6468,7 @@ components:
       properties:
         to:
           type: string
-          description: Whom one wants to talk to.
+          description: The peer to connect to.
           example: ann
       required:
       - to
@@ -6748,8 +6748,7 @@ components:
       properties:
         addresses:
           type: array
-          description: Absent for readers that are not signed in; none while it is
-            offline.
+          description: Absent for anonymous callers; empty while the peer is offline.
           items:
             $ref: "#/components/schemas/PeerAddress"
         key:
@@ -6869,12 +6868,12 @@ components:
     RegisterRequest:
       type: object
       additionalProperties: false
-      description: "With a key: a nonce and a signature as well. Without: a name that\
-        \ may read and talk only."
+      description: A key requires a nonce and a signature. A name without a key cannot
+        serve files.
       properties:
         joinSecret:
           type: string
-          description: What the join link of a closed tracker ends in.
+          description: The secret at the end of a closed tracker's join link.
           maxLength: 128
           minLength: 0
         key:
@@ -6942,9 +6941,9 @@ components:
       properties:
         credential:
           type: string
-          description: "The cluster's signed word that this name has this key; absent\
-            \ for a name without one. Payload and signature, each in base64url, with\
-            \ a dot between."
+          description: "Binds the name to its key, signed by the cluster; absent for\
+            \ a name without a key. Payload and signature in base64url, separated\
+            \ by a dot."
         credentialExpiresAt:
           type: string
           format: date-time
@@ -7044,19 +7043,20 @@ components:
         leaseSeconds:
           type: integer
           format: int64
-          description: How long a peer counts as online after a heartbeat.
+          description: How long a peer stays online after a heartbeat.
         minVersion:
           type: string
-          description: The oldest agent this tracker works with.
+          description: The oldest supported agent version.
         open:
           type: boolean
-          description: "Whether strangers may read, and anybody may register."
+          description: Whether anyone can read and register without the join secret.
         serverTime:
           type: string
           format: date-time
         trackerId:
           type: string
-          description: "Of the cluster: the same at every tracker of one store."
+          description: "The cluster's id, shared by all trackers that use the same\
+            \ store."
         version:
           type: string
       required:

@@ -73,7 +73,7 @@ class Accounts {
         PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
         if (peer.key() == null)
             throw new ProblemException(
-                    ErrorCode.NO_KEY, "'" + name + "' was registered without a key: only its token speaks for it.");
+                    ErrorCode.NO_KEY, "'" + name + "' was registered without a key and cannot sign in. Use its token.");
         prove(Purpose.SIGN_IN, name, peer.key(), request.nonce(), request.signature(), request.tcp(), request.udp());
         return sessions.open(peer, host, request.tcp(), request.udp());
     }
@@ -144,29 +144,27 @@ class Accounts {
         if (said == null || said.isEmpty())
             throw new ProblemException(
                     ErrorCode.JOIN_SECRET_REQUIRED,
-                    "This tracker is closed. Send the join secret, which the tracker printed in its join link after"
-                            + " the dot, as 'joinSecret'.");
+                    "This tracker requires a join secret. Send the part of its join link after the last dot as 'joinSecret'.");
         if (!cluster.isJoinSecret(said))
             throw new ProblemException(
-                    ErrorCode.JOIN_SECRET_WRONG, "That is not this tracker's join secret. Ask for its join link.");
+                    ErrorCode.JOIN_SECRET_WRONG, "The join secret is incorrect. Ask the operator for the join link.");
     }
 
     private static void refuseWithoutKey(RegisterRequest request) {
         boolean source = request.tcp() != 0 || request.udp() != 0;
         if (source || request.nonce() != null || request.signature() != null) {
-            throw badKey("must be given with ports, a nonce or a signature: only a name with a key can be a source");
+            throw badKey("is required with ports, a nonce or a signature");
         }
     }
 
     private static void requireProof(RegisterRequest request) {
         List<FieldProblem> missing = Stream.of(
-                        request.nonce() == null ? new FieldProblem("nonce", "must be given with a key") : null,
-                        request.signature() == null ? new FieldProblem("signature", "must be given with a key") : null)
+                        request.nonce() == null ? new FieldProblem("nonce", "is required with a key") : null,
+                        request.signature() == null ? new FieldProblem("signature", "is required with a key") : null)
                 .filter(Objects::nonNull)
                 .toList();
         if (!missing.isEmpty())
-            throw new ProblemException(
-                    ErrorCode.VALIDATION_FAILED, "A key comes with a nonce and a signature that proves it.", missing);
+            throw new ProblemException(ErrorCode.VALIDATION_FAILED, "A key requires a nonce and a signature.", missing);
     }
 
     private static byte[] key(String text) {
@@ -178,7 +176,7 @@ class Accounts {
             throw badKey("must be a raw 32-byte Ed25519 public key in base64url");
         }
         if (Ed25519.isOfSmallOrder(key))
-            throw badKey("must not be a point of small order, for which anybody can sign: make a new key pair");
+            throw badKey("must not be a point of small order, for which anyone can sign; generate a new key pair");
         return key;
     }
 
@@ -190,10 +188,10 @@ class Accounts {
     /** It was there a moment ago, and is there until its deregistration is through. */
     private static ProblemException leaving(PeerName name) {
         return new ProblemException(
-                ErrorCode.NAME_TAKEN, "'" + name + "' is just being given up. Try again in a moment.");
+                ErrorCode.NAME_TAKEN, "The name '" + name + "' is being deregistered. Try again in a moment.");
     }
 
     private static ProblemException taken(PeerName name) {
-        return new ProblemException(ErrorCode.NAME_TAKEN, "'" + name + "' belongs to somebody else. Choose another.");
+        return new ProblemException(ErrorCode.NAME_TAKEN, "The name '" + name + "' is already taken. Choose another.");
     }
 }

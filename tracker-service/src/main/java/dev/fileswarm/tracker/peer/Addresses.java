@@ -78,7 +78,7 @@ class Addresses {
         if (request.host() == null) return peer.claimedHost();
         if (request.host().isEmpty()) return null;
         if (!HOST.matcher(request.host()).matches()) throw invalid("host", "must be a host name or an IP address");
-        if (tcpPort == 0) throw invalid("tcpPort", "must be given: the tracker dials it to verify the host");
+        if (tcpPort == 0) throw invalid("tcpPort", "is required to verify the host");
         boolean local = InetAddress.ofLiteral(from.text()).isLoopbackAddress();
         verifier.verify(request.host(), tcpPort, peer.key(), local);
         // What the connection shows is listed anyway, and must go when the peer moves to another network.

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "operator", description = "What an operator's token is for; it is in the tracker's data folder.")
+@Tag(name = "operator", description = "Bans. Changes require the operator token from the tracker's data folder.")
 @RestController
 @RequestMapping("/api/v1/bans")
 class BanController {
@@ -34,12 +34,13 @@ class BanController {
 
     @Operation(
             operationId = "listBans",
-            summary = "List who is banned",
-            description = "For everybody signed in: a credential that is out cannot be taken back, so each peer refuses"
-                    + " the names and keys listed here.")
+            summary = "List banned names",
+            description = "Available to every signed-in peer. Credentials cannot be revoked, so peers enforce bans "
+                    + "themselves.")
     @GetMapping
     Page<BanView> list(
-            @Parameter(description = "The 'next' of the page before.") @RequestParam(required = false) String after,
+            @Parameter(description = "The `next` cursor of the previous page.") @RequestParam(required = false)
+                    String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit) {
         String afterName = Cursor.BANS.key(after);
         return bans.list(afterName, limit).map(BanView::of);
@@ -47,10 +48,10 @@ class BanController {
 
     @Operation(
             operationId = "banPeer",
-            summary = "Ban a name, and its key with all names it has",
-            description = "Its tokens end, it is offline, and neither the name nor its key can register or sign in."
-                    + " Peers that reach the tracker refuse it from their next heartbeat on. Its offers stay until the"
-                    + " name is deregistered.")
+            summary = "Ban a name and its key",
+            description = "Revokes the tokens of every name with that key, and blocks their registration and sign-in. "
+                    + "Other peers reject them from their next heartbeat. Offers remain until the name is "
+                    + "deregistered.")
     @Fails(ErrorCode.NOT_ALLOWED)
     @PutMapping("/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -59,7 +60,10 @@ class BanController {
         bans.ban(name);
     }
 
-    @Operation(operationId = "unbanPeer", summary = "Lift a ban, also of the other names of the key")
+    @Operation(
+            operationId = "unbanPeer",
+            summary = "Lift a ban",
+            description = "Also lifts the bans of other names with the same key.")
     @Fails(ErrorCode.NOT_ALLOWED)
     @DeleteMapping("/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -71,6 +75,6 @@ class BanController {
     private static void requireOperator(Caller caller) {
         if (!caller.signedIn()) throw ProblemException.notSignedIn();
         if (!caller.operator())
-            throw new ProblemException(ErrorCode.NOT_ALLOWED, "This needs an operator's token, not a peer's.");
+            throw new ProblemException(ErrorCode.NOT_ALLOWED, "This operation requires the operator token.");
     }
 }

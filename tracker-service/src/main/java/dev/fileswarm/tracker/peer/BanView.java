@@ -7,10 +7,13 @@ import java.time.Instant;
 @Schema(name = "Ban")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record BanView(
-        @Schema(description = "In lower case.", requiredMode = Schema.RequiredMode.REQUIRED, example = "mallory")
+        @Schema(
+                description = "The banned name, in lower case.",
+                requiredMode = Schema.RequiredMode.REQUIRED,
+                example = "mallory")
         String name,
 
-        @Schema(description = "The key that the name had, which is banned with it; absent when it had none.")
+        @Schema(description = "The key that is banned with the name; absent if it had none.")
         String key,
 
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) Instant bannedAt) {

@@ -25,8 +25,8 @@ import org.springframework.web.bind.annotation.RestController;
 
 @Tag(
         name = "blocks",
-        description = "Whom one wants to have nothing to do with. They cannot send one messages or ask for private"
-                + " links, and see one as offline; they are not told.")
+        description = "Blocked peers cannot send you messages or open private links, and see you as offline."
+                + " They are not notified.")
 @RestController
 @RequestMapping("/api/v1/blocks")
 class BlockController {
@@ -38,7 +38,7 @@ class BlockController {
 
     @Schema(name = "Block")
     record BlockView(
-            @Schema(description = "Who is blocked.", requiredMode = Schema.RequiredMode.REQUIRED, example = "ann")
+            @Schema(description = "The blocked peer.", requiredMode = Schema.RequiredMode.REQUIRED, example = "ann")
             String name,
 
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
@@ -48,11 +48,12 @@ class BlockController {
         }
     }
 
-    @Operation(operationId = "listBlocks", summary = "Whom one has blocked, by name")
+    @Operation(operationId = "listBlocks", summary = "List the peers that you have blocked")
     @Fails({ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER})
     @GetMapping
     Page<BlockView> list(
-            @Parameter(description = "The 'next' of the page before.") @RequestParam(required = false) String after,
+            @Parameter(description = "The `next` cursor of the previous page.") @RequestParam(required = false)
+                    String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         String behind = Cursor.BLOCKS.key(after);
@@ -62,8 +63,8 @@ class BlockController {
     @Operation(
             operationId = "block",
             summary = "Block a peer",
-            description = "It covers messages, private links and presence, now and after a deregistration with the same"
-                    + " key in between. A name without a key is covered until it is given up.")
+            description = "Covers messages, private links and presence. The block follows the key, so it survives "
+                    + "deregistration. For a name without a key, it lasts until that name is deregistered.")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.YOURSELF, ErrorCode.ALREADY_BLOCKED, ErrorCode.NOT_ALLOWED})
     @PutMapping("/{name}")
     @ResponseStatus(HttpStatus.CREATED)
@@ -71,7 +72,7 @@ class BlockController {
         return BlockView.of(blocks.block(caller, name));
     }
 
-    @Operation(operationId = "unblock", summary = "Lift a block")
+    @Operation(operationId = "unblock", summary = "Unblock a peer")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_BLOCKED, ErrorCode.NOT_ALLOWED})
     @DeleteMapping("/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -110,10 +110,10 @@ public class Blocks {
     }
 
     private static ProblemException already(PeerName name) {
-        return new ProblemException(ErrorCode.ALREADY_BLOCKED, "You have blocked '" + name + "' already.");
+        return new ProblemException(ErrorCode.ALREADY_BLOCKED, "You have already blocked '" + name + "'.");
     }
 
     private static ProblemException yourself() {
-        return new ProblemException(ErrorCode.YOURSELF, "You cannot block yourself. Name somebody else.");
+        return new ProblemException(ErrorCode.YOURSELF, "You cannot block yourself.");
     }
 }

@@ -35,7 +35,7 @@ class ChallengeController {
 
     @Schema(name = "Challenge")
     record ChallengeView(
-            @Schema(description = "Works once.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(description = "A single-use value to sign.", requiredMode = Schema.RequiredMode.REQUIRED)
             String nonce,
 
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
@@ -47,8 +47,9 @@ class ChallengeController {
     @Operation(
             operationId = "createChallenge",
             summary = "Get a nonce to sign",
-            description = "Registering with a key and signing in answer a challenge. Any tracker of the same store"
-                    + " takes the answer, once, within a minute.")
+            description =
+                    "Registering with a key and signing in both require a signed nonce. It is valid once, for one "
+                            + "minute, at any tracker of the cluster.")
     @SecurityRequirements
     @Fails(ErrorCode.NAME_INVALID)
     @PostMapping

@@ -69,7 +69,8 @@ class Challenges {
         if (!expiry(bytes).isAfter(clock.instant()))
             throw new ProblemException(
                     ErrorCode.CHALLENGE_EXPIRED,
-                    "A nonce lives " + LIFE.toSeconds() + " seconds. Ask for a new one: POST /api/v1/challenges.");
+                    "The nonce expired after " + LIFE.toSeconds()
+                            + " seconds. Request a new one: POST /api/v1/challenges.");
     }
 
     /** Uses a checked nonce up; only once, whichever tracker is asked. */
@@ -78,7 +79,8 @@ class Challenges {
             mongo.insert(new UsedNonceDocument(Text.of(decoded(nonce)), expiry(decoded(nonce))));
         } catch (DuplicateKeyException e) {
             throw new ProblemException(
-                    ErrorCode.CHALLENGE_USED, "A nonce works once. Ask for a new one: POST /api/v1/challenges.");
+                    ErrorCode.CHALLENGE_USED,
+                    "The nonce has already been used. Request a new one: POST /api/v1/challenges.");
         }
     }
 
@@ -110,6 +112,6 @@ class Challenges {
     private static ProblemException invalid() {
         return new ProblemException(
                 ErrorCode.CHALLENGE_INVALID,
-                "The nonce was not given out for this purpose and name. Ask for one: POST /api/v1/challenges.");
+                "The nonce was not issued for this purpose and name. Request one: POST /api/v1/challenges.");
     }
 }

@@ -8,33 +8,31 @@ import java.util.List;
 /** What a heartbeat is answered with; an announcement is one too. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record HeartbeatAnswer(
-        @Schema(description = "Until then the peer counts as online.", requiredMode = Schema.RequiredMode.REQUIRED)
+        @Schema(description = "When the lease expires.", requiredMode = Schema.RequiredMode.REQUIRED)
         Instant leaseUntil,
 
         @Schema(
-                description = "Of the newest announcement that is stored; 0 before the first.",
+                description = "Epoch of the latest stored announcement; 0 before the first.",
                 requiredMode = Schema.RequiredMode.REQUIRED)
         long epoch,
 
         @Schema(
-                description = "Of the newest announcement that is stored. A peer that is ahead announces again.",
+                description = "Sequence number of the latest stored announcement. Resend any later ones.",
                 requiredMode = Schema.RequiredMode.REQUIRED)
         long sequence,
 
-        @Schema(description = "Messages that wait in the inbox.", requiredMode = Schema.RequiredMode.REQUIRED)
+        @Schema(description = "Number of messages in the inbox.", requiredMode = Schema.RequiredMode.REQUIRED)
         long waitingMessages,
 
-        @Schema(
-                description = "Grows when who is online or what is offered has changed.",
-                requiredMode = Schema.RequiredMode.REQUIRED)
+        @Schema(description = "Increases when presence or offers change.", requiredMode = Schema.RequiredMode.REQUIRED)
         long tableVersion,
 
         @Schema(
-                description = "Changes when a name is banned or let in again: read the bans anew then.",
+                description = "Changes when a ban is added or lifted. Reload the bans when it does.",
                 requiredMode = Schema.RequiredMode.REQUIRED)
         long bansVersion,
 
-        @Schema(description = "A fresh one, when the last one given out is past half its life.")
+        @Schema(description = "A new credential, present once the last one is past half its lifetime.")
         String credential,
 
         Instant credentialExpiresAt,

@@ -127,8 +127,8 @@ class HostVerifier {
     private static ProblemException notVerified(String host, int port) {
         return new ProblemException(
                 ErrorCode.HOST_NOT_VERIFIED,
-                "The tracker did not find your key at " + host + " port " + port
-                        + ". Is the peer running there, and does a firewall let the tracker in?");
+                "The tracker could not reach your agent at " + host + " port " + port
+                        + ". Check that it is running there and that no firewall blocks the port.");
     }
 
     /** Accepts any certificate and remembers its key; used by one connection. */

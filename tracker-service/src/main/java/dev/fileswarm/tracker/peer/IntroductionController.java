@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "introductions", description = "What two peers need for a private link, which goes straight between them.")
+@Tag(name = "introductions", description = "Keys and addresses for a direct private link between two peers.")
 @RestController
 @RequestMapping("/api/v1/introductions")
 class IntroductionController {
@@ -28,17 +28,19 @@ class IntroductionController {
     }
 
     record IntroductionRequest(
-            @NotNull @Schema(description = "Whom one wants to talk to.", example = "ann")
+            @NotNull @Schema(description = "The peer to connect to.", example = "ann")
             String to) {}
 
     @Schema(name = "Introduction")
     record IntroductionView(
-            @Schema(description = "The other one, with key and addresses.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(
+                    description = "The other peer, with its key and addresses.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
             PeerView peer,
 
             @Schema(
-                    description = "The cluster's signed word that the other name has this key, for when the tracker is"
-                            + " away. Payload and signature, each in base64url, with a dot between.",
+                    description = "Binds the other peer's name to its key, signed by the cluster. Payload and signature"
+                            + " in base64url, separated by a dot.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
             String credential,
 
@@ -47,9 +49,10 @@ class IntroductionController {
 
     @Operation(
             operationId = "introduce",
-            summary = "Be introduced to a peer online",
-            description = "For a private link: both need a key (no-key). The other one gets the event 'introduction'"
-                    + " with the same about the caller.")
+            summary = "Request an introduction to an online peer",
+            description =
+                    "Returns what is needed to open a private link. Both peers need a key (no-key). The other peer "
+                            + "receives the caller's details in an `introduction` event.")
     @Fails({
         ErrorCode.NAME_INVALID,
         ErrorCode.UNKNOWN_PEER,

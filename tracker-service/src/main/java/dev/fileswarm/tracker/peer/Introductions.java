@@ -26,21 +26,21 @@ public class Introductions {
     IntroductionController.IntroductionView introduce(Caller caller, PeerName to) {
         PeerInfo me = peers.keyHolder(caller);
         if (me.name().equals(to))
-            throw new ProblemException(ErrorCode.YOURSELF, "A private link needs two. Name somebody else.");
+            throw new ProblemException(ErrorCode.YOURSELF, "You cannot open a private link to yourself.");
         PeerInfo other = peers.known(to);
         // Before anything else is said of the other: to the blocked one it is the same whether it is online or not.
         if (blocks.sightOf(me.name()).isHidden(other))
             throw new ProblemException(
-                    ErrorCode.BLOCKED, "'" + other.name() + "' does not want private links from you.");
+                    ErrorCode.BLOCKED, "'" + other.name() + "' does not accept private links from you.");
         if (!other.hasKey())
             throw new ProblemException(
                     ErrorCode.NO_KEY,
-                    "'" + other.name() + "' was registered without a key: there is no private link to it. Send a"
-                            + " message instead.");
+                    "'" + other.name()
+                            + "' was registered without a key and cannot use private links. Send a message instead.");
         if (!other.online())
             throw new ProblemException(
                     ErrorCode.PEER_OFFLINE,
-                    "'" + other.name() + "' is offline. Send a message, which is kept until it returns.");
+                    "'" + other.name() + "' is offline. Send a message instead; it will be delivered later.");
         events.publishEvent(new PeerEvent.Introduced(other.name(), me.name()));
         return view(other);
     }

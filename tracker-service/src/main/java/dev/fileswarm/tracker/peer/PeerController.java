@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "peers", description = "Who takes part, and who is here.")
+@Tag(name = "peers", description = "Registration, presence and addresses.")
 @RestController
 @RequestMapping("/api/v1/peers")
 class PeerController {
@@ -60,17 +60,17 @@ class PeerController {
     }
 
     record AddressRequest(
-            @PeerPort @Schema(description = "1024 to 65535; 0 for none; absent to leave it.")
+            @PeerPort @Schema(description = "1024 to 65535, or 0 for none. Omit to keep the current port.")
             Integer tcpPort,
 
-            @PeerPort @Schema(description = "1024 to 65535; 0 for none; absent to leave it.")
+            @PeerPort @Schema(description = "1024 to 65535, or 0 for none. Omit to keep the current port.")
             Integer udpPort,
 
             @Size(max = 253)
             @Schema(
-                    description = "A host name or IP address of one's own, which counts after the tracker has dialled"
-                            + " its TCP port and found the registered key, until the next signing in; empty to take it back;"
-                            + " absent to leave it.")
+                    description =
+                            "A host name or IP address to advertise until the next sign-in. The tracker verifies it by"
+                                    + " connecting to the TCP port and checking the key. Empty to clear; omit to keep.")
             String host) {}
 
     record ExtraAddressesRequest(
@@ -83,19 +83,18 @@ class PeerController {
             List<@NotNull @Pattern(regexp = IP_ADDRESS, message = "must be an IP address") String> addresses) {}
 
     record HeartbeatRequest(
-            @Schema(description = "Of the newest announcement sent; it changes nothing.")
+            @Schema(description = "From the latest announcement sent. Informational only.")
             Long epoch,
 
-            @Schema(description = "Of the newest announcement sent; it changes nothing.")
+            @Schema(description = "From the latest announcement sent. Informational only.")
             Long sequence) {}
 
     @Operation(
             operationId = "registerPeer",
             summary = "Register a name",
-            description =
-                    "With a key, answering a challenge for the purpose 'register': the name is that key's until it"
-                            + " is deregistered, and registering it again with the same key signs in (200). Without a key the"
-                            + " name may read and talk, is never a source, and lapses after 24 hours unused.")
+            description = "With a key, sign a challenge for the purpose `register`. The name then belongs to that key "
+                    + "until it is deregistered, and registering it again signs in (200). A name without a key can "
+                    + "read and send messages, cannot serve files, and expires after 24 hours without use.")
     @Fails({
         ErrorCode.NAME_INVALID,
         ErrorCode.NAME_TAKEN,
@@ -107,8 +106,8 @@ class PeerController {
         ErrorCode.JOIN_SECRET_WRONG,
         ErrorCode.BANNED
     })
-    @ApiResponse(responseCode = "201", description = "Registered, and signed in.")
-    @ApiResponse(responseCode = "200", description = "The name was the caller's already; signed in.")
+    @ApiResponse(responseCode = "201", description = "Registered and signed in.")
+    @ApiResponse(responseCode = "200", description = "The caller already owned the name, and is signed in.")
     @PostMapping
     ResponseEntity<SessionView> register(@Valid @RequestBody RegisterRequest request, CallerHost host, Caller caller) {
         Accounts.Registered registered = accounts.register(request, host, caller);
@@ -116,17 +115,19 @@ class PeerController {
                 .body(registered.session());
     }
 
-    @Operation(operationId = "listPeers", summary = "List peers by name")
+    @Operation(operationId = "listPeers", summary = "List peers")
     @GetMapping
     Page<PeerView> list(
-            @Parameter(description = "Only those online, or only those offline.") @RequestParam(required = false)
+            @Parameter(description = "Return only online peers (true) or only offline peers (false).")
+                    @RequestParam(required = false)
                     Boolean online,
             @Parameter(
-                            description = "Only those who were here within this time: seconds, or ISO 8601 such as"
-                                    + " PT10M.")
+                            description = "Return only peers seen within this period, in seconds or as an ISO 8601"
+                                    + " duration such as PT10M.")
                     @RequestParam(required = false)
                     String since,
-            @Parameter(description = "The 'next' of the page before.") @RequestParam(required = false) String after,
+            @Parameter(description = "The `next` cursor of the previous page.") @RequestParam(required = false)
+                    String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         String afterName = Cursor.PEERS.key(after);
@@ -135,7 +136,7 @@ class PeerController {
                 .map(peer -> PeerView.of(peer, caller.signedIn()));
     }
 
-    @Operation(operationId = "getPeer", summary = "Look a peer up")
+    @Operation(operationId = "getPeer", summary = "Get a peer")
     @Fails(ErrorCode.UNKNOWN_PEER)
     @GetMapping("/{name}")
     PeerView get(@PathVariable PeerName name, Caller caller) {
@@ -145,8 +146,8 @@ class PeerController {
 
     @Operation(
             operationId = "updateAddresses",
-            summary = "Change one's own ports and host",
-            description = "What is absent stays. The address of the connection is always among a peer's addresses.")
+            summary = "Change your ports and host",
+            description = "Omitted fields are unchanged. The source address of your connection is always listed.")
     @Fails({
         ErrorCode.UNKNOWN_PEER,
         ErrorCode.NOT_ALLOWED,
@@ -177,8 +178,10 @@ class PeerController {
 
     @Operation(
             operationId = "heartbeat",
-            summary = "Stay online",
-            description = "Renews the lease for 30 seconds; every 10 is a good rhythm. An announcement does so too.")
+            summary = "Renew your lease",
+            description =
+                    "Keeps the peer online for 30 seconds; send one every 10 seconds. An announcement also renews "
+                            + "the lease.")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
     @PostMapping("/{name}/heartbeat")
     HeartbeatAnswer heartbeat(
@@ -193,10 +196,9 @@ class PeerController {
 
     @Operation(
             operationId = "deregisterPeer",
-            summary = "Give a name up",
-            description =
-                    "One's own, or any as an operator: its offers, what it holds and its tokens go, and the name is"
-                            + " free. May be repeated with the token that it ended, while nobody has taken the name again.")
+            summary = "Deregister a name",
+            description = "Releases your own name, or any name for an operator, and removes its offers, holdings and "
+                    + "tokens. Can be repeated with the revoked token until the name is registered again.")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
     @DeleteMapping("/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -213,7 +215,6 @@ class PeerController {
         PeerName own = Peers.nameOf(caller);
         if (!own.equals(name))
             throw new ProblemException(
-                    ErrorCode.NOT_ALLOWED,
-                    "You are signed in as '" + own + "': '" + name + "' is not yours to change.");
+                    ErrorCode.NOT_ALLOWED, "You are signed in as '" + own + "' and cannot change '" + name + "'.");
     }
 }

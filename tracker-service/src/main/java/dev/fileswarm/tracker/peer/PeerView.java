@@ -18,7 +18,7 @@ public record PeerView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) Instant registeredAt,
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) Instant lastSeenAt,
 
-        @Schema(description = "Absent for readers that are not signed in; none while it is offline.")
+        @Schema(description = "Absent for anonymous callers; empty while the peer is offline.")
         List<PeerAddress> addresses) {
     public static PeerView of(PeerInfo peer, boolean withAddresses) {
         return new PeerView(

@@ -109,7 +109,7 @@ public class Peers {
         return caller.peer().orElseThrow(() -> {
             if (!caller.operator()) return ProblemException.notSignedIn();
             return new ProblemException(
-                    ErrorCode.NOT_ALLOWED, "An operator's token belongs to no peer. Sign in as one for this.");
+                    ErrorCode.NOT_ALLOWED, "The operator token cannot be used here. Sign in as a peer.");
         });
     }
 
@@ -120,7 +120,8 @@ public class Peers {
     }
 
     private static ProblemException givenUp(PeerName name) {
-        return new ProblemException(ErrorCode.UNKNOWN_PEER, "The name '" + name + "' was given up. Register again.");
+        return new ProblemException(
+                ErrorCode.UNKNOWN_PEER, "The name '" + name + "' was deregistered. Register again.");
     }
 
     /** The same, as it is or was a moment ago. */
@@ -150,7 +151,7 @@ public class Peers {
         if (!peer.hasKey())
             throw new ProblemException(
                     ErrorCode.NO_KEY,
-                    "'" + peer.name() + "' was registered without a key, so nobody can check what comes from it."
+                    "'" + peer.name() + "' was registered without a key."
                             + " Register a name with a key to share files.");
         return peer;
     }

@@ -75,6 +75,6 @@ class Presence {
     }
 
     static ProblemException unknown(PeerName name) {
-        return new ProblemException(ErrorCode.UNKNOWN_PEER, "Nobody here has the name '" + name + "'.");
+        return new ProblemException(ErrorCode.UNKNOWN_PEER, "No peer is named '" + name + "'.");
     }
 }

@@ -25,8 +25,8 @@ record Proof(Purpose purpose, String trackerId, PeerName name, String nonce, int
         if (!signedBy(key, signature))
             throw new ProblemException(
                     ErrorCode.BAD_SIGNATURE,
-                    "The signature is not one by the key of '" + name
-                            + "' over the six lines of this request. Is it the right key and tracker?");
+                    "The signature does not match the key of '" + name
+                            + "'. Check the key, the tracker id and the signed lines.");
     }
 
     private boolean signedBy(byte[] key, String signature) {

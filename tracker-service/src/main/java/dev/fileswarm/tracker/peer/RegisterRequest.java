@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 
-@Schema(description = "With a key: a nonce and a signature as well. Without: a name that may read and talk only.")
+@Schema(description = "A key requires a nonce and a signature. A name without a key cannot serve files.")
 record RegisterRequest(
         @NotNull
         @Schema(description = "1 to 32 of A-Z a-z 0-9 . _ -, starting with a letter or digit.", example = "ann")
@@ -28,7 +28,7 @@ record RegisterRequest(
         @PeerPort @Schema(description = "1024 to 65535; 0 or absent for none.")
         Integer udpPort,
 
-        @Size(max = 128) @Schema(description = "What the join link of a closed tracker ends in.")
+        @Size(max = 128) @Schema(description = "The secret at the end of a closed tracker's join link.")
         String joinSecret) {
     int tcp() {
         return tcpPort == null ? 0 : tcpPort;

@@ -33,8 +33,9 @@ class SessionController {
     @Operation(
             operationId = "signIn",
             summary = "Sign in with a registered key",
-            description = "Answers a challenge for the purpose 'sign-in'. Gives a token for 24 hours and a credential,"
-                    + " and the peer is online. Tokens from before stay valid.")
+            description =
+                    "Takes a signed challenge for the purpose `sign-in`. Returns a credential and a token that is "
+                            + "valid for 24 hours, and marks the peer online. Earlier tokens stay valid.")
     @SecurityRequirements
     @Fails({
         ErrorCode.NAME_INVALID,
@@ -55,8 +56,9 @@ class SessionController {
     @Operation(
             operationId = "signOut",
             summary = "Sign out",
-            description = "The token of this request ends, and the peer is offline at once. The name stays its own."
-                    + " May be repeated with the token that it ended.")
+            description =
+                    "Revokes the token of this request and marks the peer offline. The name stays registered. Can be"
+                            + " repeated with the revoked token.")
     @Fails(ErrorCode.NOT_ALLOWED)
     @DeleteMapping("/current")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -17,8 +17,8 @@ record SessionView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) Instant tokenExpiresAt,
 
         @Schema(
-                description = "The cluster's signed word that this name has this key; absent for a name without one."
-                        + " Payload and signature, each in base64url, with a dot between.")
+                description = "Binds the name to its key, signed by the cluster; absent for a name without a key."
+                        + " Payload and signature in base64url, separated by a dot.")
         String credential,
 
         Instant credentialExpiresAt,

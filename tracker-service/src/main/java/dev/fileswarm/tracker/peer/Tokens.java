@@ -108,8 +108,8 @@ class Tokens implements StoreIndexes {
         if (token.expiresAt() != null && token.expiresAt().isAfter(now)) return Caller.OPERATOR;
         throw new ProblemException(
                 ErrorCode.NOT_SIGNED_IN,
-                "No tracker has this operator's token any more. Send the one in the file 'operator-token' in the data"
-                        + " folder of a tracker that runs.");
+                "This operator token has expired. Use the one in the file 'operator-token' in the data folder of a"
+                        + " running tracker.");
     }
 
     static CallerSession sessionOf(String text) {
@@ -175,7 +175,7 @@ class Tokens implements StoreIndexes {
 
     private static ProblemException notValid() {
         return new ProblemException(
-                ErrorCode.NOT_SIGNED_IN, "The token is not valid (any more). Sign in, and send the new one.");
+                ErrorCode.NOT_SIGNED_IN, "The token is invalid or has been revoked. Sign in again.");
     }
 
     void forgetExpired(Instant now) {

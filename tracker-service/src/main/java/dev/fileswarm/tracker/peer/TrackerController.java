@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "tracker", description = "What a client has to know before anything else.")
+@Tag(name = "tracker", description = "The tracker's identity, version and access mode.")
 @RestController
 @RequestMapping("/api/v1/tracker")
 class TrackerController {
@@ -35,20 +35,18 @@ class TrackerController {
     @Schema(name = "Tracker")
     record TrackerView(
             @Schema(
-                    description = "Of the cluster: the same at every tracker of one store.",
+                    description = "The cluster's id, shared by all trackers that use the same store.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
             String trackerId,
 
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             String version,
 
-            @Schema(
-                    description = "The oldest agent this tracker works with.",
-                    requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(description = "The oldest supported agent version.", requiredMode = Schema.RequiredMode.REQUIRED)
             String minVersion,
 
             @Schema(
-                    description = "Whether strangers may read, and anybody may register.",
+                    description = "Whether anyone can read and register without the join secret.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
             boolean open,
 
@@ -56,7 +54,7 @@ class TrackerController {
             Instant serverTime,
 
             @Schema(
-                    description = "How long a peer counts as online after a heartbeat.",
+                    description = "How long a peer stays online after a heartbeat.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
             long leaseSeconds,
 
@@ -65,7 +63,10 @@ class TrackerController {
                     requiredMode = Schema.RequiredMode.REQUIRED)
             String clusterKey) {}
 
-    @Operation(operationId = "getTracker", summary = "What this tracker is; needs no token, ever")
+    @Operation(
+            operationId = "getTracker",
+            summary = "Get information about the tracker",
+            description = "Never requires a token.")
     @SecurityRequirements
     @GetMapping
     TrackerView tracker() {
