@@ -5084,6 +5084,174 @@ paths:
       summary: Change your ports and host
       tags:
       - peers
+  /api/v1/peers/{name}/addresses:
+    put:
+      description: "For addresses that the tracker cannot observe, such as those of\
+        \ the other IP version. The tracker connects to your TCP port at each, and\
+        \ lists those where your key answers until the next sign-in."
+      operationId: setExtraAddresses
+      parameters:
+      - example: ann
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          description: A name; case does not matter.
+      requestBody:
+        content:
+          application/json:
+            examples:
+              none:
+                summary: Clear the extra addresses
+                value:
+                  addresses: []
+            schema:
+              $ref: "#/components/schemas/ExtraAddressesRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Peer"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
+            \ The request cannot be read. `unknown-field`: The request has a field\
+            \ that means nothing here. `unknown-parameter`: The request has a parameter\
+            \ that means nothing here. `name-invalid`: This cannot be a name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
+            \ has expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: No such peer."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: The answer exists in another form only."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: The request came too slowly."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: The request is too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: The request's form is not understood."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: The request is for another host."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: The request's headers are too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: The tracker has a fault."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: The tracker's store does not answer."
+      summary: Advertise more of your IP addresses
+      tags:
+      - peers
   /api/v1/peers/{name}/heartbeat:
     post:
       description: Keeps the peer online for 30 seconds; send one every 10 seconds.
@@ -6297,6 +6465,21 @@ components:
       - names
       - offers
       - size
+    ExtraAddressesRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        addresses:
+          type: array
+          description: IPv4 or IPv6 addresses of the caller's machine; empty to clear.
+          items:
+            type: string
+            example: 192.0.2.7
+            pattern: "^[0-9A-Fa-f:.]{2,45}$"
+          maxItems: 8
+          minItems: 0
+      required:
+      - addresses
     Fetcher:
       type: object
       properties:
@@ -6333,6 +6516,12 @@ components:
     HeartbeatAnswer:
       type: object
       properties:
+        addresses:
+          type: array
+          description: The addresses at which the peer is listed. A sign-in from another
+            process replaces them.
+          items:
+            $ref: "#/components/schemas/PeerAddress"
         bansVersion:
           type: integer
           format: int64
@@ -6952,6 +7141,12 @@ components:
           example: ann
         peer:
           $ref: "#/components/schemas/Peer"
+        replacedAddresses:
+          type: array
+          description: The addresses at which the name was online until this sign-in;
+            empty if it was offline.
+          items:
+            $ref: "#/components/schemas/PeerAddress"
         token:
           type: string
           description: "Send it as 'Authorization: Bearer TOKEN'."

@@ -237,7 +237,7 @@ public final class Agent implements AgentService, AutoCloseable {
         if (refusal == null) return;
         String code = refusal instanceof TrackerProblemException problem ? problem.code() : "tracker-refused";
         throw new AgentException(
-                AgentException.Kind.NOT_ALLOWED, code, "the tracker refuses this peer: " + refusal.getMessage(), "");
+                AgentException.Kind.NOT_ALLOWED, code, "the tracker rejected this peer: " + refusal.getMessage(), "");
     }
 
     /** From now on downloads outlive this agent; those that an earlier one was at are gone on with, and what they left is checked. */
@@ -434,7 +434,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     AgentException.Kind.FAILED,
                     "port-unavailable",
                     e.getMessage(),
-                    "choose others with --port-range, or the setting port-range");
+                    "choose other ports with --port-range, or with \"port-range\" in config.toml");
         }
     }
 
@@ -477,8 +477,8 @@ public final class Agent implements AgentService, AutoCloseable {
     private static AgentException inUse(AgentSettings settings) {
         return new AgentException(
                 ErrorCode.HOME_IN_USE,
-                "another agent or download of this home is running (" + settings.home() + ")",
-                "wait for it, or end it with \"fileswarm stop\"; \"fileswarm peer\" serves several commands at once");
+                "another agent or download is using " + settings.home(),
+                "wait for it to finish, or stop it: fileswarm stop");
     }
 
     private <T extends AutoCloseable> T open(T part) {

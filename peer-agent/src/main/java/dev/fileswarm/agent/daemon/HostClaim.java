@@ -47,7 +47,7 @@ final class HostClaim implements PresenceListener {
             if (!isListed(claimed)) tracker.update(self, null, null, claimed);
             isFailureTold = false;
         } catch (TrackerException e) {
-            if (!isFailureTold) log.warn("others are not told of the host {}: {}", claimed, e.getMessage());
+            if (!isFailureTold) log.warn("Cannot advertise the host {}: {}", claimed, e.getMessage());
             isFailureTold = true;
         }
     }

@@ -41,7 +41,7 @@ public record KnownCluster(String trackerId, PeerKey key) {
                     AgentException.Kind.FAILED,
                     "bad-file",
                     file + " is damaged",
-                    "remove it; the tracker is asked again");
+                    "delete it; it is recreated from the tracker");
         }
     }
 
@@ -71,9 +71,8 @@ public record KnownCluster(String trackerId, PeerKey key) {
         throw new AgentException(
                 AgentException.Kind.INTEGRITY,
                 "another-cluster",
-                "the tracker is " + info.trackerId() + ", but this home belongs to " + pinned.get().trackerId,
-                "use another home for another cluster: --home DIR; where the tracker was really made anew, remove "
-                        + file);
+                "the tracker's id is " + info.trackerId() + ", but this home joined " + pinned.get().trackerId,
+                "use a separate --home DIR for this tracker; or, if its data was reset, delete " + file);
     }
 
     private static KnownCluster of(TrackerInfo info) {
@@ -99,7 +98,7 @@ public record KnownCluster(String trackerId, PeerKey key) {
                         AgentException.Kind.FAILED,
                         "tracker-unreachable",
                         e.getMessage(),
-                        "check that the tracker runs (fileswarm tracker) and the address: --tracker URL");
+                        "check that the tracker is running and that its address is correct: fileswarm paths");
             }
             throw new AgentException(AgentException.Kind.NOT_ALLOWED, "tracker-refused", e.getMessage(), "");
         }

@@ -25,7 +25,7 @@ final class UdpLanes {
                     Clock.system(),
                     traffic));
         } catch (IOException e) {
-            log.warn("No UDP: {}; blocks go over TCP", e.getMessage());
+            log.warn("UDP is unavailable, using TCP only: {}", e.getMessage());
             return Optional.empty();
         }
     }

@@ -28,7 +28,7 @@ final class Answers {
         } catch (JacksonException e) {
             throw new UnreadableAnswerException(answer.from(), shortened(e.getOriginalMessage()), e);
         }
-        throw new UnreadableAnswerException(answer.from(), "it is empty", null);
+        throw new UnreadableAnswerException(answer.from(), "the body is empty", null);
     }
 
     private static TrackerException problem(TrackerHttp.Answer answer) {
@@ -36,11 +36,11 @@ final class Answers {
         if (body == null) {
             // What a server on TLS answers to whoever speaks plainly.
             if (answer.status() == 400 && new String(answer.body(), StandardCharsets.UTF_8).contains("TLS"))
-                return new UnreadableAnswerException(answer.from(), "it speaks https, and was spoken to in http", null);
+                return new UnreadableAnswerException(answer.from(), "the server expects https, not http", null);
             return new UnreadableAnswerException(
-                    answer.from(), "status " + answer.status() + " without a problem's code", null);
+                    answer.from(), "HTTP status " + answer.status() + " without an error code", null);
         }
-        String detail = firstWords(body.detail(), body.title(), "the tracker refuses: " + body.code());
+        String detail = firstWords(body.detail(), body.title(), "the tracker rejected the request: " + body.code());
         List<TrackerProblemException.FieldError> errors = body.errors() == null ? List.of() : body.errors();
         return new TrackerProblemException(
                 answer.status(), body.code(), shortened(detail), errors, answer.retryAfterMillis());

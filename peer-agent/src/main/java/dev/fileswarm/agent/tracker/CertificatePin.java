@@ -25,11 +25,11 @@ public final class CertificatePin {
         try {
             hash = Base64.getUrlDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("\"" + text + "\" is no fingerprint: not base64url", e);
+            throw new IllegalArgumentException("invalid certificate fingerprint: not base64url", e);
         }
         if (hash.length != BYTES) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is no fingerprint: it has " + hash.length + " bytes, not " + BYTES);
+                    "invalid certificate fingerprint: expected " + BYTES + " bytes, got " + hash.length);
         }
         return new CertificatePin(hash);
     }

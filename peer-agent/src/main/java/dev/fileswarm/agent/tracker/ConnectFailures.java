@@ -19,34 +19,36 @@ final class ConnectFailures {
     static TrackerUnreachableException.Attempt explain(TrackerAddress address, IOException failure) {
         return switch (failure) {
             case UnknownHostException unknown ->
-                attempt(address, "the host name is not known", "check the host name " + address.host());
+                attempt(address, "unknown host", "check the host name " + address.host());
             case SocketTimeoutException slow -> slow(address);
             case InterruptedIOException interrupted
             when !Thread.currentThread().isInterrupted() -> // the whole call's limit
                 slow(address);
-            case InterruptedIOException interrupted -> attempt(address, "the call was ended", "try again");
+            case InterruptedIOException interrupted -> attempt(address, "request cancelled", "try again");
             case NoRouteToHostException noRoute ->
-                attempt(address, "there is no way to that host", "check the network, and the host");
+                attempt(address, "no route to host", "check the network connection and the address");
             case ConnectException refused ->
                 attempt(
                         address,
-                        "nothing listens there",
-                        "check that a tracker runs there, and that host and port are right");
+                        String.valueOf(refused.getCause()).contains("unreachable")
+                                ? "network is unreachable"
+                                : "connection refused",
+                        "check that the tracker is running and that the host and port are correct");
             case SSLException tls ->
                 attempt(
                         address,
-                        "no encrypted connection could be made",
-                        "give the address as the tracker printed it; if it speaks http, that is http://"
-                                + address.host() + ":" + address.port());
-            default -> attempt(address, reason(failure), "check that a tracker runs there, and see its log");
+                        "TLS handshake failed",
+                        "use the address that the tracker printed; without TLS, that is http://" + address.host() + ":"
+                                + address.port());
+            default -> attempt(address, reason(failure), "check that the tracker is running, and read its log");
         };
     }
 
     static TrackerUnreachableException.Attempt unavailable(TrackerAddress address, int status) {
         if (status == 429)
-            return attempt(address, "the tracker asks to come a little later", "wait, or ask its operator for more");
+            return attempt(address, "rate limit exceeded", "wait, or ask the tracker's operator for a higher limit");
         return attempt(
-                address, "the tracker is not ready (" + status + ")", "wait for its store to answer, or see its log");
+                address, "the tracker is not ready (" + status + ")", "wait for its store to recover, or read its log");
     }
 
     /** Whether the connection failed before a request could have been sent. */
@@ -66,7 +68,7 @@ final class ConnectFailures {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof PinnedTrust.PinMismatchException mismatch) {
                 throw new TrackerUntrustedException(
-                        "whoever answers at " + address.url() + " is not the tracker that was joined: "
+                        "the server at " + address.url() + " is not the tracker that you joined: "
                                 + mismatch.getMessage(),
                         failure);
             }
@@ -91,10 +93,7 @@ final class ConnectFailures {
     }
 
     private static TrackerUnreachableException.Attempt slow(TrackerAddress address) {
-        return attempt(
-                address,
-                "no answer in time",
-                "check that host and port are right, that no firewall is in the way, and the tracker's log");
+        return attempt(address, "timed out", "check the host, the port, any firewall, and the tracker's log");
     }
 
     private static TrackerUnreachableException.Attempt attempt(TrackerAddress address, String why, String check) {
@@ -103,7 +102,7 @@ final class ConnectFailures {
 
     private static String reason(IOException failure) {
         return failure.getMessage() == null || failure.getMessage().isBlank()
-                ? "the connection broke"
-                : "the connection broke (" + failure.getMessage() + ")";
+                ? "connection lost"
+                : "connection lost (" + failure.getMessage() + ")";
     }
 }

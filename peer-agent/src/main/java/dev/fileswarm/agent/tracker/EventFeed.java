@@ -76,16 +76,16 @@ public final class EventFeed implements AutoCloseable {
             tracker.events().read(cursor, reader);
             return ended(reader);
         } catch (TrackerProblemException e) {
-            log.info("the tracker opens no stream of events: {}", e.getMessage());
+            log.info("The tracker refused the event stream: {}", e.getMessage());
             if (e.isPassing() || e.isTokenEnded()) tell(new FeedEvent.Ended(e.getMessage()));
             if (e.status() == 400) reader.forgetCursor();
             return e.isPassing() ? Math.max(e.retryAfterMillis(), pauses.failedMillis()) : FeedPauses.HOPELESS_MILLIS;
         } catch (TrackerException e) {
-            log.debug("no stream of events: {}", e.getMessage());
+            log.debug("Cannot open the event stream: {}", e.getMessage());
             tell(new FeedEvent.Ended(e.getMessage()));
             return pauses.failedMillis();
         } catch (RuntimeException e) {
-            log.error("the stream of events made a mistake and goes on", e);
+            log.error("Unexpected error in the event stream; reconnecting", e);
             return FeedPauses.LONGEST_MILLIS;
         } finally {
             cursor = reader.cursor();
@@ -94,9 +94,9 @@ public final class EventFeed implements AutoCloseable {
 
     private long ended(FeedReader reader) {
         String why = reader.goodbye() != null
-                ? "the tracker ended it: " + reader.goodbye()
-                : reader.failure() != null ? String.valueOf(reader.failure().getMessage()) : "the connection ended";
-        log.info("the stream of events has ended: {}", why);
+                ? "closed by the tracker: " + reader.goodbye()
+                : reader.failure() != null ? String.valueOf(reader.failure().getMessage()) : "connection closed";
+        log.info("The event stream ended: {}", why);
         tell(new FeedEvent.Ended(why));
         // Another process of the same peer took its place: taking it back at once would go on for ever.
         if ("replaced".equals(reader.goodbye())) return FeedPauses.LONGEST_MILLIS;
@@ -109,7 +109,7 @@ public final class EventFeed implements AutoCloseable {
         try {
             listener.on(event);
         } catch (RuntimeException e) {
-            log.error("an event could not be worked on", e);
+            log.error("Cannot handle an event", e);
         }
     }
 

@@ -64,7 +64,7 @@ final class FeedReader extends EventSourceListener {
         try {
             read(type, data).ifPresent(listener::on);
         } catch (JacksonException e) {
-            log.warn("an event \"{}\" of the tracker cannot be read: {}", type, e.getOriginalMessage());
+            log.warn("Cannot parse the tracker's \"{}\" event: {}", type, e.getOriginalMessage());
             listener.on(new FeedEvent.Resync("an event could not be read"));
         }
         if (id != null && !id.isEmpty()) cursor = id;

@@ -21,7 +21,7 @@ final class PinnedTrust implements X509TrustManager {
         private static final long serialVersionUID = 1;
 
         PinMismatchException(CertificatePin expected, CertificatePin seen) {
-            super("the tracker's certificate has the fingerprint " + seen + ", not " + expected);
+            super("its certificate fingerprint is " + seen + ", expected " + expected);
         }
     }
 

@@ -106,7 +106,7 @@ public final class Presence implements AutoCloseable {
         try {
             tracker.signOut();
         } catch (TrackerException e) {
-            log.info("not signed out: {}", e.getMessage());
+            log.info("Cannot sign out: {}", e.getMessage());
         }
     }
 
@@ -139,7 +139,7 @@ public final class Presence implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                log.error("The presence made a mistake and goes on", e);
+                log.error("Unexpected error while renewing the lease; retrying", e);
                 pauseAfterFault();
             }
         }

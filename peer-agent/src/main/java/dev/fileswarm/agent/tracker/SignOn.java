@@ -82,8 +82,7 @@ public final class SignOn {
     private Challenge requireKnown(Challenge challenge) throws TrackerUntrustedException {
         if (knownTrackerId == null || knownTrackerId.equals(challenge.trackerId())) return challenge;
         throw new TrackerUntrustedException(
-                "the tracker says it is " + challenge.trackerId() + ", but this peer belongs to " + knownTrackerId,
-                null);
+                "the tracker's id is " + challenge.trackerId() + ", but this home joined " + knownTrackerId, null);
     }
 
     private String signature(Purpose purpose, PeerName name, Challenge challenge, ListenPorts ports) {

@@ -214,7 +214,8 @@ final class TrackerHttp implements AutoCloseable {
     private static byte[] bounded(TrackerAddress address, Response response) throws IOException {
         BufferedSource source = response.body().source();
         if (source.request(MAX_ANSWER_BYTES + 1L)) {
-            throw new UnreadableAnswerException(address, "it is longer than " + MAX_ANSWER_BYTES + " bytes", null);
+            throw new UnreadableAnswerException(
+                    address, "the body is larger than " + MAX_ANSWER_BYTES + " bytes", null);
         }
         return source.readByteArray();
     }

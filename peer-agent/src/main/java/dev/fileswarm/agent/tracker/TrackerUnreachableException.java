@@ -19,7 +19,7 @@ public final class TrackerUnreachableException extends TrackerException {
 
     TrackerUnreachableException(List<Attempt> attempts, Throwable cause) {
         super(
-                "the tracker cannot be reached at "
+                "cannot reach the tracker at "
                         + attempts.stream().map(Attempt::toString).collect(Collectors.joining("; ")),
                 cause);
         this.attempts = List.copyOf(attempts);

@@ -5,6 +5,6 @@ public final class UnreadableAnswerException extends TrackerException {
     private static final long serialVersionUID = 1;
 
     UnreadableAnswerException(TrackerAddress address, String what, Throwable cause) {
-        super("the answer from " + address.url() + " is not a tracker's: " + what, cause);
+        super("unexpected response from " + address.url() + ": " + what, cause);
     }
 }

@@ -44,7 +44,7 @@ final class IdentityFile {
     private static PeerIdentity load(Path file) throws IOException {
         UnusableFileException.refuseFolder(file);
         requirePrivate(file);
-        if (Files.size(file) > MAX_BYTES) throw damaged(file, "it is far too long", null);
+        if (Files.size(file) > MAX_BYTES) throw damaged(file, "the file is too large", null);
         String pem = Files.readString(file, StandardCharsets.ISO_8859_1);
         try {
             KeyFactory factory = KeyFactory.getInstance("Ed25519");
@@ -53,11 +53,11 @@ final class IdentityFile {
             PeerIdentity identity = new PeerIdentity(privateKey, publicKey);
             byte[] message = "do the two belong together".getBytes(StandardCharsets.UTF_8);
             if (!identity.key().verifies(message, identity.sign(message))) {
-                throw damaged(file, "its two keys do not belong together", null);
+                throw damaged(file, "the public and private keys do not match", null);
             }
             return identity;
         } catch (GeneralSecurityException e) {
-            throw damaged(file, "what stands there is no Ed25519 key", e); // the JDK names classes of its own
+            throw damaged(file, "not an Ed25519 key", e); // the JDK names classes of its own
         } catch (IllegalArgumentException e) {
             throw damaged(file, e.getMessage(), e);
         }
@@ -119,8 +119,8 @@ final class IdentityFile {
 
     private static IOException damaged(Path file, String why, Exception cause) {
         return new UnusableFileException(
-                "the key in " + file + " cannot be used: " + why,
-                "bring it back from a copy, or move it away to start with a new key, and another name",
+                "cannot use the key in " + file + ": " + why,
+                "restore it from a backup, or remove it and register a new name",
                 cause);
     }
 
@@ -132,11 +132,11 @@ final class IdentityFile {
     private static byte[] block(String pem, String label) {
         Matcher matcher = Pattern.compile("-----BEGIN " + label + "-----([^-]*)-----END " + label + "-----")
                 .matcher(pem);
-        if (!matcher.find()) throw new IllegalArgumentException("it has no " + label);
+        if (!matcher.find()) throw new IllegalArgumentException("missing " + label);
         try {
             return Base64.getMimeDecoder().decode(matcher.group(1));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("its " + label + " is no base64", e);
+            throw new IllegalArgumentException(label + " is not valid base64", e);
         }
     }
 }

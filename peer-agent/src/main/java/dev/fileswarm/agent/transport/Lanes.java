@@ -18,7 +18,7 @@ public interface Lanes {
         @Override
         public Lane open(byte[] material, boolean isDialler, PeerAddress remote, LaneListener listener)
                 throws IOException {
-            throw new IOException("this peer speaks no UDP");
+            throw new IOException("UDP is not available on this peer");
         }
     };
 

@@ -23,7 +23,7 @@ public final class UnusableFileException extends IOException {
     public static void refuseFolder(Path file) throws UnusableFileException {
         if (Files.isDirectory(file)) {
             throw new UnusableFileException(
-                    file + " is a folder where a file should be", "move it away, and give the command again", null);
+                    file + " is a folder, but must be a file", "remove or rename it, and run the command again", null);
         }
     }
 

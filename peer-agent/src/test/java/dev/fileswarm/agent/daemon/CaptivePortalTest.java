@@ -54,6 +54,6 @@ class CaptivePortalTest {
         answerWithPage();
         assertThatThrownBy(() -> TestAgent.start(home, "anna", tracker.url()))
                 .isInstanceOf(AgentException.class)
-                .hasMessageContaining("is not a tracker's");
+                .hasMessageContaining("unexpected response from");
     }
 }

@@ -239,7 +239,7 @@ class TrackerClientTest {
         assertThat(client.info().trackerId()).isEqualTo(FakeTracker.TRACKER_ID);
 
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
-        assertThat(retries).singleElement().asString().contains("asks to come a little later");
+        assertThat(retries).singleElement().asString().contains("rate limit exceeded");
     }
 
     @Test
@@ -268,8 +268,8 @@ class TrackerClientTest {
 
             assertThat(gone)
                     .hasMessageContaining("http://127.0.0.1:" + freePort)
-                    .hasMessageContaining("nothing listens");
-            assertThat(gone.whatToCheck()).contains("check that a tracker runs there");
+                    .hasMessageContaining("connection refused");
+            assertThat(gone.whatToCheck()).contains("check that the tracker is running");
             assertThat(retries).hasSize(2).allMatch(retry -> retry.contains("127.0.0.1:" + freePort));
             assertThat(retries).extracting(retry -> retry.substring(0, 3)).containsExactly("1/2", "2/2");
         }
@@ -280,9 +280,7 @@ class TrackerClientTest {
         try (TrackerClient nowhere = client("http://no-such-host.invalid:8420")) {
             TrackerUnreachableException gone = catchThrowableOfType(TrackerUnreachableException.class, nowhere::info);
 
-            assertThat(gone)
-                    .hasMessageContaining("no-such-host.invalid")
-                    .hasMessageContaining("host name is not known");
+            assertThat(gone).hasMessageContaining("no-such-host.invalid").hasMessageContaining("unknown host");
         }
     }
 
@@ -296,7 +294,7 @@ class TrackerClientTest {
         try (TrackerClient impatient =
                 new TrackerClient(List.of(TrackerAddress.parse(fake.url())), hasty, RetryListener.NONE)) {
             assertThat(catchThrowableOfType(TrackerUnreachableException.class, impatient::info))
-                    .hasMessageContaining("no answer in time");
+                    .hasMessageContaining("timed out");
         }
     }
 
@@ -370,7 +368,7 @@ class TrackerClientTest {
 
         UnreadableAnswerException odd = catchThrowableOfType(UnreadableAnswerException.class, () -> client.info());
 
-        assertThat(odd).hasMessageContaining("longer than");
+        assertThat(odd).hasMessageContaining("larger than");
     }
 
     @Test
@@ -415,7 +413,7 @@ class TrackerClientTest {
             }
             try (TrackerClient unpinned = client(url)) {
                 assertThat(catchThrowableOfType(TrackerUntrustedException.class, unpinned::info))
-                        .hasMessageContaining("no authority");
+                        .hasMessageContaining("not signed by an authority");
             }
         }
         assertThat(retries).isEmpty();

@@ -76,8 +76,8 @@ class PeerIdentityTest {
             Files.writeString(file, damaged);
             assertThatThrownBy(() -> PeerIdentity.loadOrCreate(file))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("cannot be used")
-                    .hasMessageContaining("bring it back from a copy");
+                    .hasMessageContaining("cannot use the key")
+                    .hasMessageContaining("restore it from a backup");
             assertThat(Files.readString(file)).isEqualTo(damaged);
         }
     }

@@ -81,7 +81,7 @@ public final class ArtifactLookup {
         if (!others.isEmpty()) {
             invocation
                     .output()
-                    .note("\"" + argument + "\" is taken as the offered file; for the artifact, write "
+                    .note("using the offered file \"" + argument + "\"; for the artifact, use "
                             + String.join(" or ", others));
         }
         return new Meaning.File(found);

@@ -89,11 +89,11 @@ public final class BackgroundAgent {
 
     static CommandFailure noName(Invocation invocation) {
         return CommandFailure.notAllowed(
-                "not-signed-in", "this home has no name at a tracker yet", null, howToGetName(invocation));
+                "not-signed-in", "you are not registered at a tracker yet", null, howToGetName(invocation));
     }
 
     public static String howToGetName(Invocation invocation) {
-        return register(invocation) + "; where the tracker printed a link, first: fileswarm join 'LINK'";
+        return register(invocation) + "; if you have a join link, first run: fileswarm join 'LINK'";
     }
 
     public static String register(Invocation invocation) {
@@ -117,8 +117,7 @@ public final class BackgroundAgent {
     private static void tellStarted(Invocation invocation, String name) {
         invocation
                 .output()
-                .note("started the agent of " + name + " in the background (\"fileswarm stop\" ends it; log in "
-                        + invocation.home().agentLog() + ")");
+                .note("started the agent of " + name + " in the background; stop it with \"fileswarm stop\"");
     }
 
     private static Process launch(Invocation invocation, String name, LimitOptions limits) throws IOException {
@@ -161,11 +160,11 @@ public final class BackgroundAgent {
             long takenNanos = System.nanoTime() - startNanos;
             if (takenNanos > START_LIMIT_NANOS) {
                 process.destroy();
-                throw notStarted("it does not answer, and was ended", "see " + log);
+                throw notStarted("it did not respond in time and was stopped", "see " + log);
             }
             if (takenNanos > TELL_AFTER_NANOS && !isTold) {
                 isTold = true;
-                invocation.output().note("the agent is still starting; this machine is busy");
+                invocation.output().note("still waiting for the agent to start");
             }
             try {
                 Thread.sleep(POLL_MILLIS);
@@ -178,8 +177,7 @@ public final class BackgroundAgent {
 
     /** The agent must outlive the command and its terminal, so it gets a session of its own where that can be had. */
     private static List<String> commandLine(Invocation invocation, String name, LimitOptions limits) {
-        List<String> line = new ArrayList<>();
-        if (Files.isExecutable(Path.of("/usr/bin/setsid"))) line.add("/usr/bin/setsid");
+        List<String> line = new ArrayList<>(Detached.PREFIX);
         String launcher = System.getProperty("fileswarm.launcher");
         if (launcher != null) {
             line.add(launcher);
@@ -203,7 +201,7 @@ public final class BackgroundAgent {
     }
 
     private static CommandFailure notStarted(String why, String whatToTry) {
-        return CommandFailure.failed("agent-not-started", "the agent could not be started", why, whatToTry);
+        return CommandFailure.failed("agent-not-started", "cannot start the agent", why, whatToTry);
     }
 
     /** Says what it said last itself, and not an earlier one. @param loggedBytes how long the log was before it started */
@@ -220,7 +218,7 @@ public final class BackgroundAgent {
                 .map(error -> notStarted(
                         error.why() == null ? error.getMessage() : error.getMessage() + ": " + error.why(),
                         error.whatToTry() == null ? "see " + log : error.whatToTry()))
-                .orElseGet(
-                        () -> notStarted(lines.isEmpty() ? "it ended without a word" : lines.getLast(), "see " + log));
+                .orElseGet(() -> notStarted(
+                        lines.isEmpty() ? "it exited without an error message" : lines.getLast(), "see " + log));
     }
 }

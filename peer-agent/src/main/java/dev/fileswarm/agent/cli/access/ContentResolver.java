@@ -63,7 +63,7 @@ public final class ContentResolver {
         } catch (TrackerUnreachableException e) {
             candidates = fromCache(text, owner);
             if (candidates.isEmpty()) throw e;
-            invocation.output().note("the tracker is away; taken from the table as last seen");
+            invocation.output().note("the tracker is unreachable; using the cached file list");
             return only(text, candidates, true);
         }
         if (candidates.isEmpty()) throw nobodyOffers(text, owner);
@@ -159,9 +159,7 @@ public final class ContentResolver {
         return CommandFailure.notFound(
                 "file-not-found",
                 owner == null ? "nobody offers \"" + text + "\"" : owner + " does not offer \"" + text + "\"",
-                nearest == null
-                        ? "fileswarm search WORD finds files by the beginnings of words"
-                        : "did you mean \"" + nearest + "\"?");
+                nearest == null ? "fileswarm search WORD" : "did you mean \"" + nearest + "\"?");
     }
 
     private static Found only(String text, Map<ContentId, String> candidates, boolean isCached) {
@@ -180,9 +178,10 @@ public final class ContentResolver {
         if (candidates.size() > MAX_NAMED) lines.add("...");
         return CommandFailure.failed(
                 "ambiguous",
-                "\"" + text + "\" can mean " + candidates.size() + " contents:\n    " + String.join("\n    ", lines),
+                "\"" + text + "\" matches " + candidates.size() + " different files:\n    "
+                        + String.join("\n    ", lines),
                 null,
-                "give the id, or more of its digits");
+                "use the id, or a longer prefix of it");
     }
 
     private static String lower(String text) {

@@ -36,7 +36,7 @@ public final class Leaving {
     public static PeerName begin(Invocation invocation, String named) throws IOException, InterruptedException {
         PeerName self = invocation.member().requireName();
         requireOwn(self, named);
-        if (stopAgent(invocation)) invocation.output().note("stopped the agent of this home");
+        if (stopAgent(invocation)) invocation.output().note("stopped the agent");
         return self;
     }
 
@@ -45,8 +45,8 @@ public final class Leaving {
         if (named == null || Names.parse(named).equals(self)) return;
         throw CommandFailure.notAllowed(
                 "not-allowed",
-                "this home belongs to " + self + ", not to " + named,
-                "nobody can do this for others",
+                "this home is registered as " + self + ", not " + named,
+                "you can do this only for your own name",
                 null);
     }
 
@@ -66,14 +66,13 @@ public final class Leaving {
         } catch (ConnectException | AgentEndedException | SocketTimeoutException e) {
             // it is ending already, or was quicker to end than to say so; a stopping server may also never answer
         } catch (AgentException e) {
-            throw CommandFailure.failed(
-                    "agent-not-stopped", "the agent does not stop", e.getMessage(), "fileswarm stop");
+            throw CommandFailure.failed("agent-not-stopped", "cannot stop the agent", e.getMessage(), "fileswarm stop");
         }
         long deadlineNanos = System.nanoTime() + STOP_LIMIT_NANOS;
         while (BackgroundAgent.running(invocation.home()).isPresent()) {
             if (System.nanoTime() > deadlineNanos) {
                 throw CommandFailure.failed(
-                        "agent-not-stopped", "the agent did not end in time", null, "fileswarm stop");
+                        "agent-not-stopped", "timed out waiting for the agent to stop", null, "fileswarm stop");
             }
             Thread.sleep(POLL_MILLIS);
         }

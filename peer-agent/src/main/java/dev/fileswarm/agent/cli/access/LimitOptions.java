@@ -17,13 +17,13 @@ public final class LimitOptions {
     @Option(
             names = "--limit-up",
             paramLabel = "RATE",
-            description = "At most so much to other peers, such as 10MB/s; for the whole agent.")
+            description = "Upload limit for the whole agent, such as 10MB/s.")
     String up;
 
     @Option(
             names = "--limit-down",
             paramLabel = "RATE",
-            description = "At most so much from other peers, such as 80Mbit/s; for the whole agent.")
+            description = "Download limit for the whole agent, such as 80Mbit/s.")
     String down;
 
     /** What was given, else what the settings say, else none. */
@@ -42,7 +42,7 @@ public final class LimitOptions {
         if (up == null && down == null || BackgroundAgent.running(home).isEmpty()) return;
         String change = (up == null ? "" : " --up " + up) + (down == null ? "" : " --down " + down);
         throw CommandFailure.usage(
-                "an agent of this home runs already, and limits hold for all that it does", "fileswarm limit" + change);
+                "the agent is already running, and its limits apply to all transfers", "fileswarm limit" + change);
     }
 
     /** As words of a command line. */

@@ -150,8 +150,8 @@ public final class Member {
     private static CommandFailure notSignedIn() {
         return CommandFailure.notAllowed(
                 "not-signed-in",
-                "the tracker answers members only",
-                "this home has no name there",
-                "fileswarm join LINK, with the link that the tracker printed, and then fileswarm register NAME");
+                "the tracker is for members only",
+                "you are not registered there",
+                "join with the link that it printed: fileswarm join 'LINK' --name NAME");
     }
 }

@@ -55,7 +55,7 @@ public final class NamedPeer {
         String nearest = NearestWord.to(name.value(), names);
         return CommandFailure.notFound(
                 ProblemCode.UNKNOWN_PEER,
-                "there is no peer \"" + name + "\"",
-                nearest == null ? "fileswarm who shows who is here" : "did you mean " + nearest + "?");
+                "unknown peer \"" + name + "\"",
+                nearest == null ? "fileswarm who" : "did you mean " + nearest + "?");
     }
 }

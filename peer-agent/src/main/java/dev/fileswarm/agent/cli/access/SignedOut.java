@@ -19,7 +19,7 @@ public final class SignedOut {
         throw CommandFailure.notAllowed(
                 "not-signed-in",
                 name + " is signed out",
-                "after a logout nothing signs in by itself",
+                "commands do not sign in automatically after a logout",
                 "fileswarm register " + name);
     }
 }

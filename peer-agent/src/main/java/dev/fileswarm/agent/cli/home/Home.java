@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.home;
 
-import dev.fileswarm.agent.cli.output.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.daemon.KnownCluster;
 import dev.fileswarm.agent.localapi.LocalApiAddress;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.text.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,8 +33,7 @@ public record Home(Path folder, Path shared) {
             return new Home(folder.resolve("as").resolve(new PeerName(as).lowerCase()), folder);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
-                    "invalid name \"" + Printable.escaped(as) + "\" for --as: " + e.getMessage(),
-                    "fileswarm --as bob COMMAND");
+                    "--as \"" + Printable.escaped(as) + "\": " + e.getMessage(), "fileswarm --as bob COMMAND");
         }
     }
 

@@ -53,12 +53,12 @@ final class AnyEd25519TrustManager extends X509ExtendedTrustManager {
 
     private static void require(X509Certificate[] chain) throws CertificateException {
         if (chain.length != 1) {
-            throw new CertificateException("expected one self-signed certificate, came " + chain.length);
+            throw new CertificateException("expected one self-signed certificate, got " + chain.length);
         }
         try {
             PeerKey.of(chain[0].getPublicKey());
         } catch (IllegalArgumentException e) {
-            throw new CertificateException("expected a certificate over an Ed25519 key: " + e.getMessage(), e);
+            throw new CertificateException("expected a certificate with an Ed25519 key: " + e.getMessage(), e);
         }
     }
 }

@@ -22,7 +22,7 @@ final class HandshakeDeadline implements Runnable {
 
     IOException explain(Exception failure) {
         if (isOver) {
-            return new IOException("the TLS handshake was not done within " + timeout.toSeconds() + " s", failure);
+            return new IOException("the TLS handshake timed out after " + timeout.toSeconds() + " s", failure);
         }
         return failure instanceof IOException e ? e : new IOException("the TLS handshake failed: " + failure, failure);
     }

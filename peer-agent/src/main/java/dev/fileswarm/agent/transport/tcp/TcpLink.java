@@ -77,7 +77,7 @@ final class TcpLink implements Link {
     @Override
     public byte[] exportKeys(byte[] context, int length) throws IOException {
         if (!(tls.engine().getSession() instanceof ExtendedSSLSession session)) {
-            throw new IOException("this TLS exports no keys");
+            throw new IOException("the TLS session cannot export keys");
         }
         return session.exportKeyingMaterialData(EXPORTER_LABEL, context, length);
     }
@@ -91,7 +91,7 @@ final class TcpLink implements Link {
                 return frame;
             }
             if (!readMore()) {
-                if (in.hasRemaining()) throw new EOFException("the connection ended inside a frame");
+                if (in.hasRemaining()) throw new EOFException("connection closed in the middle of a frame");
                 return null;
             }
         }

@@ -94,7 +94,7 @@ public final class TcpTransport implements Dialer {
         } catch (SocketTimeoutException e) {
             channel.close();
             throw new IOException(
-                    address + ": no answer within " + settings.connectTimeout().toSeconds() + " s", e);
+                    address + ": timed out after " + settings.connectTimeout().toSeconds() + " s", e);
         } catch (IOException e) {
             channel.close();
             throw new IOException(address + ": " + e.getMessage(), e);
@@ -118,7 +118,7 @@ public final class TcpTransport implements Dialer {
         try {
             hello.get();
         } catch (ExecutionException e) {
-            throw new IOException("no TLS: " + e.getCause().getMessage(), e.getCause());
+            throw new IOException("cannot start TLS: " + e.getCause().getMessage(), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
@@ -157,7 +157,7 @@ public final class TcpTransport implements Dialer {
     private static void requireAlpn(TlsChannel tls) throws SSLException {
         String protocol = tls.engine().getApplicationProtocol();
         if (!TlsContext.ALPN.equals(protocol)) {
-            throw new SSLException("it does not speak " + TlsContext.ALPN + " (ALPN: \"" + protocol + "\")");
+            throw new SSLException("the server does not support " + TlsContext.ALPN + " (ALPN: \"" + protocol + "\")");
         }
     }
 
@@ -167,8 +167,8 @@ public final class TcpTransport implements Dialer {
     }
 
     private static BindException unbindable(InetAddress bind, int firstPort, int lastPort, BindException cause) {
-        String where = bind == null ? "" : " on " + bind.getHostAddress();
+        String where = bind == null ? "" : " of " + bind.getHostAddress();
         String ports = firstPort == lastPort ? "port " + firstPort : "any port from " + firstPort + " to " + lastPort;
-        return new BindException("cannot listen at " + ports + where + ": " + cause.getMessage());
+        return new BindException("cannot listen on " + ports + where + ": " + cause.getMessage());
     }
 }

@@ -93,7 +93,7 @@ final class TlsChannel {
             case NEED_WRAP -> {
                 SSLEngineResult result = engine.wrap(NOTHING, out);
                 writeOut();
-                if (result.getStatus() == Status.CLOSED) throw new EOFException("the TLS handshake was broken off");
+                if (result.getStatus() == Status.CLOSED) throw new EOFException("the TLS handshake was aborted");
                 yield result.getHandshakeStatus();
             }
             default -> handshakeUnwrap();
@@ -102,12 +102,12 @@ final class TlsChannel {
 
     private HandshakeStatus handshakeUnwrap() throws IOException {
         SSLEngineResult result = engine.unwrap(in, ByteBuffer.allocate(RECORD_BYTES));
-        if (result.bytesProduced() > 0) throw new IOException("data came before the TLS handshake was done");
+        if (result.bytesProduced() > 0) throw new IOException("received data before the end of the TLS handshake");
         switch (result.getStatus()) {
             case BUFFER_UNDERFLOW -> {
-                if (!readIn()) throw new EOFException("the connection ended in the TLS handshake");
+                if (!readIn()) throw new EOFException("connection closed during the TLS handshake");
             }
-            case CLOSED -> throw new EOFException("the other side ended the TLS handshake");
+            case CLOSED -> throw new EOFException("the peer aborted the TLS handshake");
             default -> {}
         }
         return result.getHandshakeStatus();

@@ -241,7 +241,7 @@ final class DatagramLane implements Lane {
     }
 
     private IOException ended() {
-        return new IOException("the lane over UDP ended: " + association.end());
+        return new IOException("UDP lane closed: " + association.end());
     }
 
     @Override

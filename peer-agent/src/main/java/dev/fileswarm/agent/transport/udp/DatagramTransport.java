@@ -187,7 +187,7 @@ public final class DatagramTransport implements Lanes, AutoCloseable {
                 sendDue();
             }
         } catch (IOException | RuntimeException e) {
-            log.error("UDP at port {} failed; blocks go over TCP", port, e);
+            log.error("UDP port {} failed; using TCP only", port, e);
         } finally {
             closeAll();
         }

@@ -2,13 +2,13 @@ package dev.fileswarm.agent.transport.udp;
 
 /** Why an association ended. */
 enum EndReason {
-    DONE(0, "not needed any more"),
-    NO_WAY_THROUGH(1, "no datagram came back; a firewall may hold them up"),
-    SILENCE(2, "nothing was heard for a while"),
-    PROTOCOL_ERROR(3, "the other side sent what the protocol does not allow"),
-    OTHER_SIDE(4, "the other side ended it"),
-    NO_KEYS(5, "no fresh keys came in time"),
-    FAULT(6, "this program failed at it, as its log says");
+    DONE(0, "no longer needed"),
+    NO_WAY_THROUGH(1, "no reply; a firewall may be blocking UDP"),
+    SILENCE(2, "idle timeout"),
+    PROTOCOL_ERROR(3, "the peer violated the protocol"),
+    OTHER_SIDE(4, "closed by the peer"),
+    NO_KEYS(5, "the key update timed out"),
+    FAULT(6, "internal error; see the log");
 
     private final int code;
     private final String text;

@@ -36,7 +36,7 @@ class BackgroundAgentTest {
         Path log = Files.writeString(folder.resolve("agent.log"), "anna is online\n");
         long before = Files.size(log);
 
-        assertThat(BackgroundAgent.notStarted(before, log).why()).isEqualTo("it ended without a word");
+        assertThat(BackgroundAgent.notStarted(before, log).why()).isEqualTo("it exited without an error message");
         Files.writeString(log, "no port is free\nso it ends\n\n", StandardOpenOption.APPEND);
         assertThat(BackgroundAgent.notStarted(before, log).why()).isEqualTo("so it ends");
         assertThat(BackgroundAgent.notStarted(before, log).whatToTry()).isEqualTo("see " + log);
@@ -73,8 +73,8 @@ class BackgroundAgentTest {
             alice.run("stop"); // where one runs after all
             assertThat(ran.status()).isEqualTo(1);
             assertThat(ran.err())
-                    .contains("  why: the key in " + key + " can be read or changed by others (rw-r--r--)\n")
-                    .endsWith("  try: if nobody did: chmod 600 " + key + "\n");
+                    .contains("  why: the key in " + key + " is accessible to other users (rw-r--r--)\n")
+                    .endsWith("  try: if nobody has copied it: chmod 600 " + key + "\n");
         }
     }
 

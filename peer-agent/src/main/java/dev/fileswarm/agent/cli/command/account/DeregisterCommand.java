@@ -17,10 +17,21 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "deregister",
-        description = "Gives this home's name up: its offers end, and anybody may take it. The key and the files stay.",
-        footer = {"", "Examples:", "  fileswarm deregister", "  fileswarm deregister alice"})
+        description = "Release your name and remove your offers",
+        footer = {
+            "",
+            "Anyone can then register the name. Your key and your files are kept.",
+            "",
+            "Examples:",
+            "  fileswarm deregister",
+            "  fileswarm deregister alice"
+        })
 public final class DeregisterCommand extends Command {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "This home's name, for certainty.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Your name; the command fails if it does not match.")
     String name;
 
     @Override

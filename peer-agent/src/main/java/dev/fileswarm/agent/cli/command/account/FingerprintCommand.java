@@ -20,22 +20,18 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "fingerprint",
-        description = "Shows the fingerprint of a peer's key, or of this home's own, for two people to compare.",
+        description = "Show the fingerprint of your key or a peer's",
         footer = {
             "",
-            "The key that was first seen under a name is kept. When the tracker names another one now, this says so and",
-            "ends with exit status 6.",
+            "Compare fingerprints over another channel to verify a peer. The first key seen for a name is pinned; if the",
+            "tracker later reports a different one, the command exits with status 6.",
             "",
             "Examples:",
-            "  fileswarm fingerprint             what I read out",
-            "  fileswarm fingerprint bob         what Bob should read out"
+            "  fileswarm fingerprint        your own",
+            "  fileswarm fingerprint bob    the one that bob should have"
         })
 public final class FingerprintCommand extends Command {
-    @Parameters(
-            index = "0",
-            arity = "0..1",
-            paramLabel = "NAME",
-            description = "A peer; this home's own when left out.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The peer. Default: you.")
     String name;
 
     @Override
@@ -43,7 +39,8 @@ public final class FingerprintCommand extends Command {
         if (name == null) return showOwn();
         PeerInfo peer = member().read(tracker -> tracker.peer(Names.parse(name)));
         if (peer.key() == null) {
-            throw CommandFailure.notFound("no-key", peer.name() + " has no key", "only names with a key share files");
+            throw CommandFailure.notFound(
+                    "no-key", peer.name() + " has no key", "only peers with a key have a fingerprint");
         }
         Optional<PeerKey> pinned = pinned(peer.name());
         if (pinned.isPresent() && !pinned.get().equals(peer.key())) throw changed(peer, pinned.get());
@@ -53,7 +50,7 @@ public final class FingerprintCommand extends Command {
 
     private ExitStatus showOwn() throws IOException {
         if (!Files.exists(home().keyFile())) {
-            throw CommandFailure.notFound("no-key", "this home has no key yet", "fileswarm register NAME makes one");
+            throw CommandFailure.notFound("no-key", "you have no key yet", "create one: fileswarm register NAME");
         }
         PeerKey own = PeerIdentity.loadOrCreate(home().keyFile()).key();
         show(member().name().map(PeerName::value).orElse("(no name yet)"), own, true);
@@ -67,7 +64,8 @@ public final class FingerprintCommand extends Command {
     }
 
     private void show(String who, PeerKey key, boolean known) {
-        output().line(who + "  " + Fingerprint.of(key) + (known ? "" : "  (not met yet)"));
+        output().line(who + "  " + Fingerprint.of(key)
+                + (known ? "" : output().wording("  (not pinned yet)", "  (not met yet)")));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", who);
         fields.put("fingerprint", Fingerprint.of(key));
@@ -80,10 +78,11 @@ public final class FingerprintCommand extends Command {
         return new CommandFailure(
                 ExitStatus.INTEGRITY,
                 "key-changed",
-                "the key of " + peer.name() + " has changed: it was " + Fingerprint.of(pinned)
-                        + ", and the tracker says " + Fingerprint.of(peer.key()),
-                "the name was given up and taken by somebody else, or somebody is in between",
-                "ask " + peer.name() + " for the fingerprint by another way; if it is right, take the line out of "
+                "the key of " + peer.name() + " has changed from " + Fingerprint.of(pinned) + " to "
+                        + Fingerprint.of(peer.key()),
+                "the name has a new owner, or someone is impersonating this peer",
+                "compare fingerprints with " + peer.name()
+                        + " over another channel; if they match, delete the peer's line from "
                         + home().knownPeersFile());
     }
 }

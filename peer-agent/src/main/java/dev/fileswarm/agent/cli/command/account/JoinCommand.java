@@ -43,18 +43,19 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "join",
-        description = "Takes the link that a tracker printed: keeps its address, its certificate and the join secret.",
+        description = "Join a tracker with its link",
         footer = {
             "",
-            "A second link of the same trackers adds an address, which is asked when the first does not answer.",
+            "Saves the tracker's address, certificate fingerprint and join secret. Another link of the same cluster adds an",
+            "address, which is tried first.",
             "",
-            "A command may follow; it runs once the tracker is joined. Where this home has no name yet, and none is given, it",
-            "takes one made of the user's and the machine's.",
+            "A command can follow the link. If you have no name yet and omit --name, one is derived from your user and host",
+            "names.",
             "",
             "Examples:",
             "  fileswarm join 'https://192.168.1.5:8420#FINGERPRINT.SECRET'",
-            "  fileswarm join http://192.168.1.5:8420          an open tracker",
-            "  fileswarm join 'https://192.168.1.5:8420#FINGERPRINT.SECRET' --name alice offer big.iso"
+            "  fileswarm join http://192.168.1.5:8420    an open tracker",
+            "  fileswarm join 'LINK' --name alice offer big.iso"
         })
 public final class JoinCommand extends Command {
     private static final int MAX_NAMESAKES = 20;
@@ -62,7 +63,7 @@ public final class JoinCommand extends Command {
     @Parameters(index = "0", paramLabel = "LINK", description = "The join link, in quotes; - reads it from stdin.")
     String link;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Take this name at once, as \"register NAME\" does.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Also register this name.")
     String name;
 
     @Option(names = JoinThen.DEFAULT_NAME_OPTION, hidden = true)
@@ -91,8 +92,10 @@ public final class JoinCommand extends Command {
         remember(parsed, info, isSameCluster);
         tellAgent(parsed.address());
         String done = isKnown
-                ? "this home had joined this tracker already: "
-                : isSameCluster ? "one more address of the tracker: " : "joined the tracker at ";
+                ? output().wording("already joined the tracker at ", "this home had joined this tracker already: ")
+                : isSameCluster
+                        ? output().wording("added the tracker address ", "one more address of the tracker: ")
+                        : "joined the tracker at ";
         tell(done + parsed.address().url());
         Map<String, Object> fields = fields(parsed, info);
         fields.putAll(takeName(info));
@@ -119,7 +122,7 @@ public final class JoinCommand extends Command {
         if (wanted == null && isFollowed() && SignedOut.is(invocation())) wanted = own.orElseThrow();
         if (wanted != null && wanted.equals(defaultName)) return registerLike(defaultName, info);
         if (wanted != null) return new Registration(this, this::tell).register(Names.parse(wanted), info);
-        if (!hasName) output().note("take a name next: " + BackgroundAgent.register(invocation()));
+        if (!hasName) output().note("next, register a name: " + BackgroundAgent.register(invocation()));
         return Map.of();
     }
 
@@ -135,9 +138,9 @@ public final class JoinCommand extends Command {
         }
         throw CommandFailure.notAllowed(
                 ProblemCode.NAME_TAKEN,
-                "the names " + suggested + " to " + OwnName.numbered(suggested, MAX_NAMESAKES) + " belong to others",
+                "the names " + suggested + " to " + OwnName.numbered(suggested, MAX_NAMESAKES) + " are all taken",
                 "no name was given",
-                "give one: --name NAME behind the link");
+                "add --name NAME after the link");
     }
 
     private static JoinLink withPort(JoinLink parsed, TrackerProxy proxy) {
@@ -163,7 +166,7 @@ public final class JoinCommand extends Command {
         String withScheme = "http://" + link.strip();
         if (!link.contains("://") && !link.contains("#") && isAddress(withScheme))
             return "fileswarm join " + Advice.quoted(withScheme);
-        return "copy the whole link, which begins with https://, and put it in quotes: fileswarm join 'LINK'";
+        return "copy the whole link, starting at https://, and quote it: fileswarm join 'LINK'";
     }
 
     private static boolean isAddress(String text) {
@@ -179,7 +182,7 @@ public final class JoinCommand extends Command {
     private static CommandFailure unreachable(JoinLink parsed, TrackerUnreachableException gone) {
         return CommandFailure.failed(
                 "tracker-unreachable",
-                "the tracker at " + parsed.address().url() + " cannot be reached",
+                "cannot reach the tracker at " + parsed.address().url(),
                 gone.attempts().getFirst().why(),
                 gone.whatToCheck());
     }
@@ -188,9 +191,9 @@ public final class JoinCommand extends Command {
         if (info.open() || parsed.secret() != null) return;
         throw CommandFailure.notAllowed(
                 "join-secret-required",
-                "the tracker at " + parsed.address().url() + " is closed, and the link has no secret",
-                "a shell cuts the link at \"#\" when it is not in quotes",
-                "copy the whole link, and put it in quotes: fileswarm join 'LINK'");
+                "the tracker at " + parsed.address().url() + " requires a join secret, but the link has none",
+                "the link was truncated, perhaps at \"#\"",
+                "copy the whole link and quote it: fileswarm join 'LINK'");
     }
 
     private void remember(JoinLink parsed, TrackerInfo info, boolean isSameCluster) throws IOException {

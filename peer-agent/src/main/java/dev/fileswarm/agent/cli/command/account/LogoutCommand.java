@@ -13,10 +13,21 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "logout",
-        description = "Goes offline: ends the agent and the session. The name stays this key's.",
-        footer = {"", "Examples:", "  fileswarm logout", "  fileswarm --as bob logout"})
+        description = "Stop the agent and sign out",
+        footer = {
+            "",
+            "The name stays registered to your key. Sign in again with \"fileswarm register NAME\".",
+            "",
+            "Examples:",
+            "  fileswarm logout",
+            "  fileswarm --as bob logout"
+        })
 public final class LogoutCommand extends Command {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "This home's name, for certainty.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Your name; the command fails if it does not match.")
     String name;
 
     @Override

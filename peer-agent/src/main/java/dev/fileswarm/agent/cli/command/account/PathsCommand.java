@@ -10,7 +10,7 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "paths",
-        description = "Shows where everything is kept, and which tracker is used.",
+        description = "Show file locations and the tracker in use",
         footer = {"", "Examples:", "  fileswarm paths", "  fileswarm --as bob paths --json"})
 public final class PathsCommand extends Command {
     @Override

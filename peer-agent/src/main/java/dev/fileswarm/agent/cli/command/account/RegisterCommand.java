@@ -11,19 +11,19 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "register",
-        description = "Takes a name at the tracker for this home's key, which is made the first time, and signs in.",
+        description = "Register a name at the tracker, or sign in",
         footer = {
             "",
-            "A name is 1 to 32 letters, digits, \".\", \"_\" or \"-\", the first a letter or digit. It stays this key's,",
-            "online or offline, until \"fileswarm deregister\". Registering it again signs in.",
+            "A name has 1 to 32 letters, digits, \".\", \"_\" or \"-\", and starts with a letter or digit. It belongs to your key,",
+            "which is created on first use, until you run \"fileswarm deregister\".",
             "",
             "Examples:",
             "  fileswarm register alice",
-            "  fileswarm --as bob register bob      a second identity on this machine",
+            "  fileswarm --as bob register bob    a second identity on this machine",
             "  fileswarm --tracker http://192.168.1.5:8420 register alice"
         })
 public final class RegisterCommand extends Command {
-    @Parameters(index = "0", paramLabel = "NAME", description = "The name to take.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name to register.")
     String name;
 
     @Override

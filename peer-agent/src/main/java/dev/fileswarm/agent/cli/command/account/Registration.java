@@ -50,10 +50,10 @@ final class Registration {
         if (own.isEmpty() || own.get().equals(wanted)) return;
         throw CommandFailure.notAllowed(
                 "another-identity",
-                "this home belongs to " + own.get() + " already",
-                command.home().folder() + " holds one identity",
-                "fileswarm --as " + wanted + " register " + wanted
-                        + ", or give the old name up first: fileswarm deregister");
+                "this home is already registered as " + own.get(),
+                command.home().folder() + " can hold only one identity",
+                "add an identity: fileswarm --as " + wanted + " register " + wanted
+                        + "; or release the old name first: fileswarm deregister");
     }
 
     /** A tracker that was named on the way is the one that the name is at. */

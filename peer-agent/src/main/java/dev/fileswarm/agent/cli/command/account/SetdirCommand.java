@@ -4,6 +4,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.MissingPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,26 +14,25 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "setdir",
-        description = "Sets the folder that files offered by bare name are in, and prints its full path.",
+        description = "Set the folder in which offer looks up file names",
         footer = {
             "",
             "Examples:",
             "  fileswarm setdir ~/shared",
-            "  fileswarm offer notes.txt     offers ~/shared/notes.txt"
+            "  fileswarm offer notes.txt    offers ~/shared/notes.txt"
         })
 public final class SetdirCommand extends Command {
-    @Parameters(index = "0", paramLabel = "DIR", description = "A folder that exists.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "An existing folder.")
     Path folder;
 
     @Override
     protected ExitStatus run() throws IOException {
         Path wanted = surroundings().resolve(Tilde.expand(folder, surroundings()));
         if (Files.exists(wanted) && !Files.isDirectory(wanted)) {
-            throw CommandFailure.usage(wanted + " is a file, not a folder", "name the folder that it is in");
+            throw CommandFailure.usage(wanted + " is a file, not a folder", "use the folder that contains it");
         }
         if (!Files.isDirectory(wanted)) {
-            throw CommandFailure.notFound(
-                    "no-such-folder", "there is no folder " + wanted, "make it first, or check the path");
+            throw MissingPath.failure(wanted, "no-such-folder", "folder", "check the path, or create the folder");
         }
         Path full = wanted.toRealPath();
         config().set("shared-folder", full.toString());

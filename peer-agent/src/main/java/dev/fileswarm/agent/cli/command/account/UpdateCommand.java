@@ -18,11 +18,12 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "update",
-        description = "Tells the tracker where this peer can be reached, such as behind a forwarded port.",
+        description = "Advertise a different host or port",
         footer = {
             "",
-            "A host is believed after the tracker has dialled it and seen this peer's key, so the agent must be running.",
-            "It holds until the agent signs in again; config.toml (host, tcp-port, udp-port) holds for good.",
+            "Use this behind a forwarded port. The tracker verifies a host by connecting to it, so the agent must be running.",
+            "The change lasts until the agent signs in again. To make it permanent, set host, tcp-port or udp-port in",
+            "config.toml.",
             "",
             "Examples:",
             "  fileswarm update --tcp-port 7001",
@@ -35,7 +36,7 @@ public final class UpdateCommand extends Command implements Lacking {
     @Option(names = "--udp-port", paramLabel = "N", description = "UDP port, 1024 to 65535.")
     Integer udpPort;
 
-    @Option(names = "--host", paramLabel = "H", description = "Host name or address that others reach this peer at.")
+    @Option(names = "--host", paramLabel = "H", description = "Host name or IP address to advertise.")
     String host;
 
     @Override
@@ -47,17 +48,18 @@ public final class UpdateCommand extends Command implements Lacking {
     @Override
     protected ExitStatus run() throws IOException {
         if (tcpPort == null && udpPort == null && host == null) {
-            throw CommandFailure.usage("nothing to update", "give --tcp-port, --udp-port or --host");
+            throw CommandFailure.usage("nothing to update", "use --tcp-port, --udp-port or --host");
         }
         Ports.require("--tcp-port", tcpPort);
         Ports.require("--udp-port", udpPort);
         if (host != null && host.isBlank())
-            throw CommandFailure.usage("--host is empty", "give a host name or address");
+            throw CommandFailure.usage("--host is empty", "specify a host name or IP address");
         PeerName self = member().requireName();
         PeerInfo now = member().write(tracker -> tracker.update(self, tcpPort, udpPort, host));
         List<String> addresses =
                 now.addresses().stream().map(UpdateCommand::text).toList();
-        output().done("updated: others reach " + self + " at " + String.join(", ", addresses));
+        output().done(output().wording(self + " is now listed at ", "updated: others reach " + self + " at ")
+                + String.join(", ", addresses));
         output().result(Map.of("name", self, "addresses", addresses));
         return ExitStatus.OK;
     }

@@ -32,10 +32,10 @@ abstract class AgentCommand extends Command {
     @Option(
             names = "--port-range",
             paramLabel = "A-B",
-            description = "Ports to try for peers, TCP and UDP each; the first free one.")
+            description = "Listen on the first free TCP and UDP port in this range.")
     String portRange;
 
-    @Option(names = "--bind", paramLabel = "ADDR", description = "Address to listen on for peers; all, unless given.")
+    @Option(names = "--bind", paramLabel = "ADDR", description = "Listen on this address only. Default: all addresses.")
     String bind;
 
     @Mixin
@@ -68,7 +68,9 @@ abstract class AgentCommand extends Command {
         say(
                 isOnline
                         ? peer + " is online at " + agent.status().tracker() + ", reachable " + where
-                        : peer + " serves " + where + "; the tracker is away and tried again");
+                        : output().wording(
+                                        peer + " is serving " + where + "; the tracker is unreachable, retrying",
+                                        peer + " serves " + where + "; the tracker is away and tried again"));
         output().event("online", Map.of("name", peer, "online", isOnline, "tcpPort", agent.tcpPort()));
         agent.goOn();
         UntilStopped.run(agent, () -> started(agent));
@@ -87,7 +89,10 @@ abstract class AgentCommand extends Command {
                         && BackgroundAgent.running(home()).isEmpty();
                 if (!isPassing || System.nanoTime() > deadlineNanos) throw e;
             }
-            if (!isTold) say("waiting for another agent of this home, which is ending or starting");
+            if (!isTold)
+                say(output().wording(
+                                "waiting for another agent to finish starting or stopping",
+                                "waiting for another agent of this home, which is ending or starting"));
             isTold = true;
             Thread.sleep(POLL_MILLIS);
         }
@@ -105,13 +110,13 @@ abstract class AgentCommand extends Command {
     private PeerName chooseName(String wanted) {
         String known = config().name().orElse(null);
         if (wanted == null && known == null) {
-            throw CommandFailure.usage("this home has no name yet", "fileswarm peer NAME");
+            throw CommandFailure.usage("a name is required the first time", "fileswarm peer NAME");
         }
         PeerName peer = Names.parse(wanted == null ? known : wanted);
         if (known != null && !peer.equals(Names.parse(known))) {
             throw CommandFailure.usage(
-                    "this home is " + known + ", not " + peer,
-                    "another identity has a home of its own: --home DIR, or --as " + peer);
+                    "this home is registered as " + known + ", not " + peer,
+                    "for another identity, use --home DIR or --as " + peer);
         }
         return peer;
     }

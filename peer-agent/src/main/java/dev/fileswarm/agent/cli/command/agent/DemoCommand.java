@@ -14,18 +14,17 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "demo",
-        description = "Starts a tracker and four peers on this machine, and moves a file among them.",
+        description = "Run a tracker and four peers on this machine",
         footer = {"", "Examples:", "  fileswarm demo", "  fileswarm demo --once"})
 public final class DemoCommand extends Command {
-    @Option(names = "--once", description = "End when the file is there; exit status 0 only if it is byte-identical.")
+    @Option(names = "--once", description = "Exit after the transfer, with status 0 only if the copy is identical.")
     boolean once;
 
     @Override
     protected ExitStatus run() throws IOException, InterruptedException, AgentException {
         String launcher = System.getProperty("fileswarm.launcher");
         if (launcher == null) {
-            throw CommandFailure.usage(
-                    "the demo needs the launcher", "start the script \"fileswarm\": ./fileswarm demo");
+            throw CommandFailure.usage("the demo requires the launcher script", "./fileswarm demo");
         }
         try (Demo demo = new Demo(launcher, output()::line)) {
             Thread cleanUp = new Thread(() -> closeQuietly(demo), "demo clean-up");
@@ -34,13 +33,14 @@ public final class DemoCommand extends Command {
             output().result(Map.of("identical", identical));
             if (!once && identical) {
                 output().line("");
-                output().line("  Everything stays up; Ctrl-C ends it.");
+                output().line(output().wording(
+                                "  Press Ctrl-C to stop the demo.", "  Everything stays up; Ctrl-C ends it."));
                 new CountDownLatch(1).await();
             }
             Runtime.getRuntime().removeShutdownHook(cleanUp);
             return identical ? ExitStatus.OK : ExitStatus.INTEGRITY;
         } catch (DemoFailure failure) {
-            throw CommandFailure.failed("demo-failed", "the demo could not go on", failure.getMessage(), null);
+            throw CommandFailure.failed("demo-failed", "the demo failed", failure.getMessage(), null);
         }
     }
 
@@ -48,7 +48,7 @@ public final class DemoCommand extends Command {
         try {
             demo.close();
         } catch (IOException e) {
-            output().warn("some files of the demo are left behind: " + e.getMessage());
+            output().warn("could not delete all demo files: " + e.getMessage());
         }
     }
 }

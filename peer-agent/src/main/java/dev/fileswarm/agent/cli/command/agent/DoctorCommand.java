@@ -12,11 +12,11 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "doctor",
-        description = "Looks at everything that fileswarm needs here, and says what is wrong, why, and what to do.",
+        description = "Check your setup and suggest fixes",
         footer = {
             "",
-            "Looks at the home, the tracker, the clock, the credential, the ports and the disk. Exit status 1 where anything is",
-            "wrong.",
+            "Checks the home and its settings, the tracker, clock, credential, ports and disk. While the agent is running, it",
+            "also tests whether this peer is reachable. Exits with status 1 if there is a problem.",
             "",
             "Examples:",
             "  fileswarm doctor",

@@ -110,8 +110,9 @@ final class Examination {
                     .onTerminal(url + " is not the tracker that this home joined");
         }
         return Finding.fine(
-                "tracker",
-                url + " answers, version " + answer[0].version() + (answer[0].open() ? ", open" : ", closed"));
+                        "tracker",
+                        url + " answers, version " + answer[0].version() + (answer[0].open() ? ", open" : ", closed"))
+                .onTerminal(url + " (version " + answer[0].version() + (answer[0].open() ? ", open)" : ", closed)"));
     }
 
     private Finding clock(TrackerInfo tracker) {

@@ -18,24 +18,21 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "limit",
-        description = "Bounds what the agent that runs sends to and receives from other peers, or shows it.",
+        description = "Show or set the agent's bandwidth limits",
         footer = {
             "",
-            "Holds until the agent ends; \"limit-up\" and \"limit-down\" in the settings hold for good.",
+            "Limits last until the agent stops. To make them permanent, set limit-up and limit-down in config.toml.",
             "",
             "Examples:",
             "  fileswarm limit --up 10MB/s --down off",
             "  fileswarm limit --up 80Mbit/s",
-            "  fileswarm limit                    shows what goes on"
+            "  fileswarm limit    show the limits and current rates"
         })
 public final class LimitCommand extends Command {
-    @Option(
-            names = "--up",
-            paramLabel = "RATE",
-            description = "At most so much to others, such as 10MB/s; off for all.")
+    @Option(names = "--up", paramLabel = "RATE", description = "Upload limit, such as 10MB/s, or off.")
     String up;
 
-    @Option(names = "--down", paramLabel = "RATE", description = "At most so much from others; off for all.")
+    @Option(names = "--down", paramLabel = "RATE", description = "Download limit, such as 80Mbit/s, or off.")
     String down;
 
     @Override
@@ -54,14 +51,18 @@ public final class LimitCommand extends Command {
     private static CommandFailure noAgent() {
         return CommandFailure.failed(
                 "no-agent",
-                "no agent of this home runs that could be limited",
+                "the agent is not running",
                 null,
-                "start one: fileswarm peer --limit-up RATE; or have all limited: \"limit-up\" in the settings");
+                "set \"limit-up\" or \"limit-down\" in config.toml; or start it: fileswarm peer --limit-up RATE");
     }
 
     private void show(String direction, long limit, long bytesPerSecond, long bytes) {
         output().line(String.format(
-                "%-5s %s, now %s, %s in all",
-                direction + ":", Rates.ofLimit(limit), Count.rate(bytesPerSecond), Sizes.of(bytes)));
+                "%-5s %s, now %s, %s %s",
+                direction + ":",
+                Rates.ofLimit(limit),
+                Count.rate(bytesPerSecond),
+                Sizes.of(bytes),
+                output().wording("total", "in all")));
     }
 }

@@ -14,26 +14,26 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "page",
-        description = "Opens the agent's page in the browser: find files, fetch and offer them, talk to others.",
+        description = "Open the agent's web page in a browser",
         footer = {
             "",
-            "The link that is printed opens the page once, within ten minutes; it works on this machine only. From another",
-            "machine, first forward the port that stands in it: ssh -L PORT:127.0.0.1:PORT HOST",
+            "The link works once, for ten minutes, on this machine only. To use it from another machine, first forward its",
+            "port: ssh -L PORT:127.0.0.1:PORT HOST",
             "",
             "Examples:",
             "  fileswarm page",
             "  fileswarm page --no-browser"
         })
 public final class PageCommand extends Command {
-    @Option(names = "--no-browser", description = "Only print the link.")
+    @Option(names = "--no-browser", description = "Print the link without opening it.")
     boolean noBrowser;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         BackgroundAgent.runningOrStarted(invocation());
         LocalApiAddress address = LocalApiAddress.read(home().agentFile())
-                .orElseThrow(() ->
-                        CommandFailure.failed("agent-ended", "the agent has just ended", null, "repeat the command"));
+                .orElseThrow(() -> CommandFailure.failed(
+                        "agent-ended", "the agent stopped unexpectedly", null, "run the command again"));
         String link = WebPage.link(address);
         output().line(link);
         boolean isOpened = !noBrowser && Browser.open(link, surroundings().environment());

@@ -8,25 +8,20 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "peer",
-        description =
-                "Runs this home's agent until it is stopped: online, serving what it offers, fetching what is asked.",
+        description = "Run the agent in the foreground",
         footer = {
             "",
-            "Takes the name where nobody has it, and signs back in where it is this home's already. While the tracker is",
-            "away it serves on and tries again. Other commands of the same home talk to it.",
+            "The agent serves your shared files and runs your downloads; other commands connect to it. It registers the name",
+            "if necessary, and keeps serving while the tracker is unreachable.",
             "",
             "Examples:",
             "  fileswarm peer alice",
             "  fileswarm peer alice --port-range 55000-55015",
             "  fileswarm peer alice --limit-up 2MB/s",
-            "  fileswarm peer                     under the name that this home has"
+            "  fileswarm peer    use the registered name"
         })
 public final class PeerCommand extends AgentCommand {
-    @Parameters(
-            index = "0",
-            arity = "0..1",
-            paramLabel = "NAME",
-            description = "The peer's name; needed the first time.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Your name. Required the first time.")
     String name;
 
     @Override

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.output.AgentReporter;
-import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.daemon.Agent;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
@@ -19,20 +19,24 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "seed",
-        description = "Runs an agent that offers everything in a folder, and follows what comes and goes there.",
+        description = "Offer every file in a folder and watch for changes",
         footer = {
             "",
-            "Links and files that start with a dot are left out. A file is offered once it has stopped growing.",
+            "Runs the agent in the foreground. Symbolic links and dot files are skipped. A new file is offered once it has",
+            "stopped growing.",
             "",
             "Examples:",
             "  fileswarm seed /srv/files",
             "  fileswarm seed /srv/files --name archive"
         })
 public final class SeedCommand extends AgentCommand {
-    @Parameters(index = "0", paramLabel = "DIR", description = "The folder.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "The folder to share.")
     Path folder;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "The peer's name; \"seed\" unless this home has one.")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Your name. Default: the registered name, or \"seed\".")
     String name;
 
     private Path seeded;
@@ -41,8 +45,7 @@ public final class SeedCommand extends AgentCommand {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Path wanted = surroundings().resolve(Tilde.expand(folder, surroundings()));
         if (!Files.isDirectory(wanted)) {
-            throw CommandFailure.notFound(
-                    "no-such-folder", "there is no folder " + wanted, "make it, or check the path");
+            throw MissingPath.failure(wanted, "no-such-folder", "folder", "check the path, or create the folder");
         }
         seeded = wanted.toRealPath();
         return runAgent(name != null ? name : config().name().orElse("seed"));
@@ -53,6 +56,6 @@ public final class SeedCommand extends AgentCommand {
         OfferRequest request = new OfferRequest(List.of(seeded.toString()), null, null, false, true);
         OfferReport report = agent.offer(request, new AgentReporter(output()));
         say("seeding " + seeded + ": " + Count.of(report.offered() + report.alreadyOffered(), "file")
-                + ", and what comes to it");
+                + output().wording(", watching for changes", ", and what comes to it"));
     }
 }

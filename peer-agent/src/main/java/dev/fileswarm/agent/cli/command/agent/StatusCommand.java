@@ -18,7 +18,7 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "status",
-        description = "Tells whether the agent of this home runs, and how it stands.",
+        description = "Show the status of the agent",
         footer = {"", "Examples:", "  fileswarm status", "  fileswarm status --json"})
 public final class StatusCommand extends Command {
     @Override
@@ -32,10 +32,11 @@ public final class StatusCommand extends Command {
             return notRunning();
         }
         output().line(status.name() + " at " + status.tracker() + ": " + status.trackerState());
-        output().line("reachable on " + ports(status) + ", " + Count.of(status.links(), "link"));
+        output().line(output().wording("listening on ", "reachable on ") + ports(status) + ", "
+                + Count.of(status.links(), output().wording("connection", "link")));
         output().line(Count.of(status.shares(), "file") + " shared, " + Count.of(status.downloads(), "download")
                 + " running, "
-                + Sizes.of(status.uploadedBytes()) + " given to others");
+                + Sizes.of(status.uploadedBytes()) + output().wording(" uploaded", " given to others"));
         if (Boolean.TRUE.equals(status.duplicateIdentity())) output().warn(DuplicateIdentity.warning(status.name()));
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
@@ -50,7 +51,7 @@ public final class StatusCommand extends Command {
     }
 
     private ExitStatus notRunning() {
-        output().line("no agent runs for " + home().folder());
+        output().line(output().wording("the agent is not running", "no agent runs for " + home().folder()));
         output().result(Map.of("running", false, "home", home().folder()));
         return ExitStatus.OK;
     }

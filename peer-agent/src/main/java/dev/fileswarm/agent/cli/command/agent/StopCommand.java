@@ -9,13 +9,16 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "stop",
-        description = "Ends the agent of this home that runs in the background.",
+        description = "Stop the agent",
         footer = {"", "Examples:", "  fileswarm stop", "  fileswarm stop --home /srv/fileswarm"})
 public final class StopCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, InterruptedException {
         boolean wasRunning = Leaving.stopAgent(invocation());
-        output().done(wasRunning ? "stopped" : "no agent runs for " + home().folder());
+        output().done(
+                        wasRunning
+                                ? "stopped"
+                                : output().wording("the agent is not running", "no agent runs for " + home().folder()));
         output().result(Map.of("stopped", wasRunning));
         return ExitStatus.OK;
     }

@@ -83,7 +83,7 @@ class JoinCommandTest {
         var joined = fileswarm.run("join", url() + "#" + fingerprint + "." + SECRET);
 
         assertThat(joined.status()).isZero();
-        assertThat(joined.err()).contains("take a name next: fileswarm register ");
+        assertThat(joined.err()).contains("next, register a name: fileswarm register ");
         assertThat(fileswarm.run("register", "alice").status()).isZero();
         assertThat(fileswarm.run("list").status()).isZero();
         assertThat(fileswarm.run("who", "--tracker", url()).out()).contains("alice (you)");
@@ -100,7 +100,7 @@ class JoinCommandTest {
         assertThat(fileswarm
                         .run("join", "127.0.0.1:1#" + fingerprint + "." + SECRET)
                         .err())
-                .contains("begins with https://")
+                .contains("starting at https://")
                 .doesNotContain(SECRET);
         assertThat(fileswarm.run("join", "ftp://a:1").err()).contains("copy the whole link");
     }
@@ -136,7 +136,7 @@ class JoinCommandTest {
             var refused = fileswarm.run("join", wrong);
 
             assertThat(refused.status()).isEqualTo(2);
-            assertThat(refused.err()).contains("cut short or was changed").contains("copy the whole link");
+            assertThat(refused.err()).contains("incomplete or mistyped").contains("copy the whole link");
         }
         assertThat(tracker.requests()).isEmpty();
         assertThat(fileswarm.home().resolve("config.toml")).doesNotExist();
@@ -158,7 +158,7 @@ class JoinCommandTest {
 
             assertThat(encrypted.status()).isEqualTo(1);
             assertThat(encrypted.err())
-                    .contains("no encrypted connection", "http://127.0.0.1:" + unencrypted.getLocalPort());
+                    .contains("TLS handshake failed", "http://127.0.0.1:" + unencrypted.getLocalPort());
         }
 
         try (MockWebServer tls = new MockWebServer()) {
@@ -170,7 +170,7 @@ class JoinCommandTest {
             var plain = fileswarm.run("join", "http://127.0.0.1:" + tls.getPort());
 
             assertThat(plain.status()).isEqualTo(1);
-            assertThat(plain.err()).contains("it speaks https", "link that the tracker printed");
+            assertThat(plain.err()).contains("expects https", "link that the tracker printed");
         }
     }
 
@@ -211,7 +211,7 @@ class JoinCommandTest {
         var cut = fileswarm.run("join", tracker.url());
 
         assertThat(cut.status()).isEqualTo(4);
-        assertThat(cut.err()).contains("in quotes");
+        assertThat(cut.err()).contains("quote it");
     }
 
     @Test
@@ -265,7 +265,7 @@ class JoinCommandTest {
             var refused = fileswarm.run("join", other.url(), "list");
 
             assertThat(refused.status()).isEqualTo(6);
-            assertThat(refused.err()).contains("this home belongs to", "another home", "--home DIR");
+            assertThat(refused.err()).contains("this home joined", "--home DIR");
         }
         assertThat(settings).hasContent(before);
     }

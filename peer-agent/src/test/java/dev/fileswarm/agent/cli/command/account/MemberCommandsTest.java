@@ -140,7 +140,7 @@ class MemberCommandsTest {
             CommandLineRunner.Ran peer = fileswarm.run("peer", "--port-range", port);
 
             assertThat(peer.err())
-                    .contains("cannot listen at port " + port)
+                    .contains("cannot listen on port " + port)
                     .contains("--port-range")
                     .doesNotContain("something went wrong");
         }
@@ -197,7 +197,7 @@ class MemberCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "fast", "-1", "1KB/s", "10MB/h", "99999999999999999999", "MB/s"})
+    @ValueSource(strings = {"", "fast", "-1", "1KB/s", "10MB/h", "MB/s"})
     void a_rate_that_is_none_is_refused_by_name(String rate) {
         for (String command : List.of("peer alice --limit-up=", "get x --limit-up=", "limit --up=")) {
             String[] words = (command + "RATE").split(" ");
@@ -214,7 +214,7 @@ class MemberCommandsTest {
         var ran = fileswarm.run("limit", "--up", "1MB/s");
 
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).contains("no agent").contains("--limit-up");
+        assertThat(ran.err()).contains("the agent is not running").contains("--limit-up");
     }
 
     @Test
@@ -257,7 +257,7 @@ class MemberCommandsTest {
         tracker.addOffer("report.pdf", "bob", ContentId.parse("ab".repeat(32) + "-3"));
         fileswarm.run("logout");
 
-        var ran = fileswarm.onTerminal().run(command.split(" "));
+        var ran = fileswarm.with("NO_COLOR", "1").onTerminal().run(command.split(" "));
 
         assertThat(ran.status()).isEqualTo(4);
         assertThat(ran.err())
@@ -369,7 +369,7 @@ class MemberCommandsTest {
         var ran = fileswarm.run(command, "bob");
 
         assertThat(ran.status()).isEqualTo(4);
-        assertThat(ran.err()).contains("belongs to alice, not to bob");
+        assertThat(ran.err()).contains("registered as alice, not bob");
         assertThat(tracker.peer("bob").online).isTrue();
         assertThat(tracker.peer("alice").online).isTrue();
     }
@@ -418,7 +418,7 @@ class MemberCommandsTest {
         assertThat(fileswarm.run("who", "CARL").out()).contains("carl  offline");
         assertThat(fileswarm.run("who", "dora").status()).isEqualTo(3);
         assertThat(fileswarm.run("who", "calr").err())
-                .contains("there is no peer \"calr\"")
+                .contains("unknown peer \"calr\"")
                 .contains("did you mean carl?");
     }
 

@@ -116,7 +116,7 @@ class RegisterCommandTest {
         var ran = fileswarm.run("register", "bob");
 
         assertThat(ran.status()).isEqualTo(4);
-        assertThat(ran.err()).contains("belongs to alice").contains("fileswarm --as bob register bob");
+        assertThat(ran.err()).contains("registered as alice").contains("fileswarm --as bob register bob");
         assertThat(fileswarm.run("--as", "bob", "register", "bob").status()).isZero();
         assertThat(fileswarm.home().resolve("as/bob/key")).exists();
     }
@@ -149,7 +149,7 @@ class RegisterCommandTest {
         var ran = fileswarm.run("register", "alice");
 
         assertThat(ran.status()).isEqualTo(6);
-        assertThat(ran.err()).contains("belongs to another").contains("cluster.json");
+        assertThat(ran.err()).contains("this home joined another").contains("cluster.json");
     }
 
     @Test

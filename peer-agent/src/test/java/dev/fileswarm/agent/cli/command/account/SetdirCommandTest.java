@@ -37,7 +37,7 @@ class SetdirCommandTest {
         var ran = fileswarm.run("setdir", "missing");
 
         assertThat(ran.status()).isEqualTo(3);
-        assertThat(ran.err()).contains("there is no folder " + folder.resolve("missing"));
+        assertThat(ran.err()).contains("no such folder: " + folder.resolve("missing"));
         assertThat(fileswarm.home()).doesNotExist();
     }
 

@@ -65,7 +65,7 @@ class DoctorCommandTest {
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.out())
                 .contains("WRONG tracker")
-                .contains("why: http://127.0.0.1:1: nothing listens there")
+                .contains("why: http://127.0.0.1:1: connection refused")
                 .contains("ok    disk")
                 .contains("clock      not compared");
     }
