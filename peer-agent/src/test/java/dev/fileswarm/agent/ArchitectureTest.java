@@ -178,6 +178,7 @@ class ArchitectureTest {
                             "service",
                             "store",
                             "tracker",
+                            "transfer",
                             "transport",
                             "model")),
             Map.entry(

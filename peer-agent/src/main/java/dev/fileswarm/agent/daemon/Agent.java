@@ -454,7 +454,7 @@ public final class Agent implements AgentService, AutoCloseable {
                 transport,
                 lanes,
                 new PoolListeners(told, people.links(), meetings),
-                PoolSettings.standard(settings.software()),
+                PoolSettings.standard(settings.software(), settings.compression()),
                 tracker.clock(),
                 timers);
     }

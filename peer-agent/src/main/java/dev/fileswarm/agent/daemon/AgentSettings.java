@@ -2,6 +2,7 @@ package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.transfer.Compression;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,6 +29,7 @@ public record AgentSettings(
         PortSettings udp,
         Optional<String> host,
         Limits limits,
+        Compression compression,
         String software) {
     /** Held by the one process that is the agent of this home. */
     Path lockFile() {

@@ -19,6 +19,7 @@ import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.transfer.Await;
+import dev.fileswarm.agent.transfer.Compression;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,7 @@ abstract class ProviderAndAgent {
                 PortSettings.ANY_FREE,
                 Optional.empty(),
                 Limits.NONE,
+                Compression.AUTO,
                 "test");
         TrackerClient client = new TrackerClient(
                 List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (why, tries, of) -> {});

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.tracker.RetryListener;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.transfer.Compression;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ final class TestAgent implements AutoCloseable {
                 PortSettings.ANY_FREE,
                 Optional.empty(),
                 Limits.NONE,
+                Compression.AUTO,
                 "test");
         this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(lines::add));
         agent.awaitOnline(LONGEST);

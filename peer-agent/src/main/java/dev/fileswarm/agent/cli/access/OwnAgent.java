@@ -19,6 +19,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.store.PrivateFiles;
 import dev.fileswarm.agent.tracker.Lease;
 import dev.fileswarm.agent.tracker.Session;
+import dev.fileswarm.agent.transfer.Compression;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -82,6 +83,7 @@ public final class OwnAgent {
                         : forwarded(PortRange.configuredForUdp(config), config.port("udp-port")),
                 config.text("host"),
                 limits.orConfigured(config),
+                config.choice("compression", Compression.class).orElse(Compression.AUTO),
                 "fileswarm " + Program.version());
     }
 

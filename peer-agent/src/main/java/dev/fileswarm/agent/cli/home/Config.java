@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +35,8 @@ public final class Config {
             "limit-down",
             "limit-up",
             "port-range",
-            "proxy"));
+            "proxy",
+            "compression"));
 
     /** What a fresh identity takes over from the shared home. */
     private static final Set<String> SHARED_KEYS = Set.of("trackers", "tracker-id", "join-secret");
@@ -88,6 +90,19 @@ public final class Config {
             case String port
             when port.matches("[0-9]{1,5}") && Ports.isAllowed(Integer.parseInt(port)) -> Integer.valueOf(port);
             default -> throw invalid(key, "expected " + Ports.RULE);
+        });
+    }
+
+    /** A setting whose value is the lower-case name of one of an enum's constants. */
+    public <E extends Enum<E>> Optional<E> choice(String key, Class<E> type) {
+        List<E> constants = List.of(type.getEnumConstants());
+        List<String> names = constants.stream()
+                .map(constant -> constant.name().toLowerCase(Locale.ROOT))
+                .toList();
+        return value(key).map(value -> {
+            int index = names.indexOf(value.toString().toLowerCase(Locale.ROOT));
+            if (index < 0) throw invalid(key, "expected one of " + String.join(", ", names) + ", in quotes");
+            return constants.get(index);
         });
     }
 

@@ -3,6 +3,12 @@ package dev.fileswarm.agent.cli.home;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.OwnAgent;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.daemon.AgentSettings;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.transfer.Compression;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -72,6 +78,19 @@ class ConfigFileTest {
 
         assertThat(config.port("tcp-port")).contains(7001);
         assertThat(PortRange.configured(config)).isEqualTo(new PortRange(7400, 7400));
+    }
+
+    @Test
+    void the_compression_setting_reaches_the_agent() throws IOException {
+        assertThat(agentSettings().compression()).isEqualTo(Compression.AUTO);
+
+        Files.writeString(file, "compression = \"off\"\n");
+
+        assertThat(agentSettings().compression()).isEqualTo(Compression.OFF);
+    }
+
+    private AgentSettings agentSettings() {
+        return OwnAgent.settings(new Invocation(fileswarm.surroundings(), new GlobalOptions()), new PeerName("anna"));
     }
 
     @Test

@@ -138,8 +138,17 @@ class UnreachablePeerTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "limit-up = \"fast\"", "limit-down = true", "port-range = \"9-1\"", "tcp-port = 80", "udp-port = \"x\"",
-                "bind = \"203.0.113.77\"", "bind = \"[x\"", "host = []", "join-secret = false", "proxy = \"socks5://h\""
+                "limit-up = \"fast\"",
+                "limit-down = true",
+                "port-range = \"9-1\"",
+                "tcp-port = 80",
+                "udp-port = \"x\"",
+                "bind = \"203.0.113.77\"",
+                "bind = \"[x\"",
+                "host = []",
+                "compression = \"zip\"",
+                "join-secret = false",
+                "proxy = \"socks5://h\""
             })
     void every_setting_that_stops_the_agent_is_found_with_its_line(String setting) throws IOException {
         CommandLineRunner anna = homes.registered("anna");
