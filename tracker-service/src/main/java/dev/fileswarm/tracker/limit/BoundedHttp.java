@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.Function;
 import org.apache.coyote.Adapter;
+import org.apache.coyote.Processor;
 import org.apache.coyote.http11.Http11NioProtocol;
 
 /**
@@ -26,5 +27,10 @@ public final class BoundedHttp extends Http11NioProtocol {
     @Override
     public void setAdapter(Adapter adapter) {
         super.setAdapter(new WatchedRequests(adapter));
+    }
+
+    @Override
+    protected Processor createProcessor() {
+        return new UnderscoreHostProcessor(this, getAdapter());
     }
 }
