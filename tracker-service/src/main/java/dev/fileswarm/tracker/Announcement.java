@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.tracker.install.InstallLine;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -23,11 +24,13 @@ record Announcement(
         int port,
         int managementPort,
         String joinSecret,
-        List<HostAddresses.Address> addresses) {
+        List<HostAddresses.Address> addresses,
+        boolean servesAgent) {
 
-    /** Prints the banner. Piped output has exactly one join link, so the alternatives go to standard error then. */
+    /** Prints the banner. Piped output has exactly one join link, so further lines with a link go to standard error then. */
     void print(PrintStream out, PrintStream err, boolean terminal) {
         if (!terminal) alternatives().forEach(err::println);
+        if (!terminal) installing().forEach(err::println);
         lines(terminal).forEach(out::println);
         out.flush();
     }
@@ -45,6 +48,7 @@ record Announcement(
         lines.add(line("access", access()));
         if (!options.isOpen()) lines.addAll(joining());
         if (terminal) lines.addAll(alternatives());
+        if (terminal) lines.addAll(installing());
         if (!options.isOpen() && certificate != null) lines.add(line("with curl", curl(certificate)));
         lines.add(line("operator", operatorToken(terminal)));
         lines.add("fileswarm tracker listening on " + listeningUrl());
@@ -96,6 +100,13 @@ record Announcement(
         }
         lines.add(line("", "(use --advertise ADDRESS to choose one)"));
         return lines;
+    }
+
+    /** Returns the line that sets up a new machine, if this tracker has an agent to serve and other machines can reach it. */
+    private List<String> installing() {
+        if (!servesAgent || options.isPrivate()) return List.of();
+        String fingerprint = certificate == null ? null : certificate.fingerprintText();
+        return List.of(line("install", InstallLine.of(publicUrl(), fingerprint, options.isOpen() ? null : joinSecret)));
     }
 
     private String link(String url) {

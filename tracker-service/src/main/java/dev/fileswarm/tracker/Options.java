@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.tracker.install.AgentArchives;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.peer.Network;
 import java.net.InetAddress;
@@ -102,6 +103,12 @@ final class Options {
         }
         throw StartFailure.wrong(
                 "invalid limit \"" + text + "\" (use NAME=N, with N from 1 to " + Limits.HIGHEST + ")");
+    }
+
+    static Path agentArchives(Path folder) {
+        if (AgentArchives.existIn(folder)) return folder.toAbsolutePath();
+        throw StartFailure.wrong("--agent-archives " + folder + " has no readable"
+                + " fileswarm-agent-VERSION-linux-ARCH.tar.gz; \"./fileswarm package\" builds one into dist/");
     }
 
     static Path readable(String option, Path file) {

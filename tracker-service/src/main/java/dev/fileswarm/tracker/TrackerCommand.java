@@ -120,6 +120,13 @@ final class TrackerCommand implements Runnable {
     private List<String> limits = List.of();
 
     @CommandLine.Option(
+            names = "--agent-archives",
+            paramLabel = "DIR",
+            description = "Serve the agent archives in this folder to new machines. A packaged tracker also serves its"
+                    + " own.")
+    private Path agentArchives;
+
+    @CommandLine.Option(
             names = "--management-port",
             paramLabel = "N",
             defaultValue = "8421",
@@ -162,6 +169,7 @@ final class TrackerCommand implements Runnable {
                 Options.networks(trustedProxies),
                 Options.hosts(allowedHosts),
                 Options.limits(limits),
-                advertise == null ? null : AdvertisedAddress.parse(advertise));
+                advertise == null ? null : AdvertisedAddress.parse(advertise),
+                agentArchives == null ? null : Options.agentArchives(agentArchives));
     }
 }

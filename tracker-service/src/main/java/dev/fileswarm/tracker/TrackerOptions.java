@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param certificate null for one of the tracker's own making
  * @param privateKey null likewise
  * @param advertised null to use this machine's own addresses
+ * @param agentArchives null if no folder of archives was given
  */
 record TrackerOptions(
         InetAddress bind,
@@ -28,7 +29,8 @@ record TrackerOptions(
         List<String> trustedProxies,
         List<String> allowedHosts,
         Map<String, Long> limits,
-        AdvertisedAddress advertised) {
+        AdvertisedAddress advertised,
+        Path agentArchives) {
     TrackerOptions {
         if ((certificate == null) != (privateKey == null))
             throw StartFailure.wrong("--certificate and --private-key must be used together");
@@ -42,7 +44,7 @@ record TrackerOptions(
     }
 
     /** Behind a proxy, a tracker on loopback is reached by others too. */
-    private boolean isPrivate() {
+    boolean isPrivate() {
         return bind.isLoopbackAddress() && trustedProxies.isEmpty();
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
+import dev.fileswarm.tracker.install.AgentArchives;
 import dev.fileswarm.tracker.peer.Cluster;
 import dev.fileswarm.tracker.peer.HalfDoneRemovals;
 import dev.fileswarm.tracker.peer.Operators;
@@ -84,7 +85,8 @@ final class TrackerProcess implements AutoCloseable {
                 ((WebServerApplicationContext) started).getWebServer().getPort(),
                 started.getEnvironment().getRequiredProperty("local.management.port", Integer.class),
                 started.getBean(Cluster.class).joinSecret(),
-                HostAddresses.plausible());
+                HostAddresses.plausible(),
+                started.getBean(AgentArchives.class).isAvailable());
     }
 
     @Override
@@ -110,6 +112,8 @@ final class TrackerProcess implements AutoCloseable {
         properties.put(
                 "spring.mongodb.database", store == null ? options.mongoUri().database() : Options.DATABASE);
         options.limits().forEach((limit, most) -> properties.put("fileswarm.limits." + limit, most));
+        properties.put(AgentArchives.CACHE_PROPERTY, data.file("agent-archive"));
+        if (options.agentArchives() != null) properties.put(AgentArchives.FOLDER_PROPERTY, options.agentArchives());
         if (certificate != null) {
             properties.put("server.ssl.enabled", true);
             properties.put(

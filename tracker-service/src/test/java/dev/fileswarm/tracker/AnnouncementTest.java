@@ -82,7 +82,25 @@ class AnnouncementTest {
         assertThat(print(false).out()).contains("  operator    token t0ken, kept in /data/operator-token\n");
     }
 
+    @Test
+    void the_install_line_goes_to_a_terminal_or_to_standard_error() {
+        String link = "FILESWARM_JOIN_LINK='https://192.168.1.20:8420" + FRAGMENT + "'";
+
+        assertThat(print(true, true).out()).contains(link);
+        assertThat(print(false, true).err()).contains(link);
+        assertThat(print(false, true).out()).isEqualTo(print(false).out());
+    }
+
+    @Test
+    void the_install_line_of_an_open_tracker_has_no_secret() {
+        assertThat(print(true, true, "--open").out()).contains("/install.sh").doesNotContain("secret");
+    }
+
     private static Printed print(boolean terminal, String... arguments) {
+        return print(terminal, false, arguments);
+    }
+
+    private static Printed print(boolean terminal, boolean servesAgent, String... arguments) {
         String[] all = Stream.concat(Stream.of("--bind", "0.0.0.0", "--data", "/data"), Stream.of(arguments))
                 .toArray(String[]::new);
         TrackerOptions options =
@@ -96,7 +114,8 @@ class AnnouncementTest {
                 8420,
                 8421,
                 "secret",
-                HostAddresses.plausible(ADDRESSES));
+                HostAddresses.plausible(ADDRESSES),
+                servesAgent);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         banner.print(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), terminal);

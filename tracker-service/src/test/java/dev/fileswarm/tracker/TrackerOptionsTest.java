@@ -30,6 +30,7 @@ class TrackerOptionsTest {
                 proxies,
                 hosts,
                 Map.of(),
+                null,
                 null);
     }
 
