@@ -209,8 +209,8 @@ paths:
       - swarm
   /api/v1/artifacts:
     get:
-      description: "By name in lower case, then owner. A page may be short although\
-        \ more follows: go by 'next' alone."
+      description: "By name in lower case, then owner. A short page need not be the\
+        \ last: follow 'next' until it is null."
       operationId: listArtifacts
       parameters:
       - description: "Words: each must be the start of a word of the name. Case does\
@@ -236,7 +236,7 @@ paths:
         schema:
           type: string
           description: A name; case does not matter.
-      - description: The 'next' of the page before.
+      - description: The 'next' of the previous page.
         in: query
         name: after
         required: false
@@ -745,7 +745,300 @@ paths:
       summary: Get the last version number and tag counter
       tags:
       - artifacts
+  /api/v1/artifacts/{owner}/{name}/tags:
+    get:
+      description: By name.
+      operationId: listTags
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A name; case does not matter.
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: The 'next' of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageTag"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
+            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
+            \ that means nothing here. `name-invalid`: This cannot be a name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
+            \ has expired."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`artifact-not-found`: No such artifact."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: The answer exists in another form only."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: The request is too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: The request is for another host."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: The request's headers are too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: The tracker has a fault."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: The tracker's store does not answer."
+      security:
+      - token: []
+      - {}
+      summary: List an artifact's tags
+      tags:
+      - artifacts
   /api/v1/artifacts/{owner}/{name}/tags/{tag}:
+    delete:
+      description: For the owner. The version stays.
+      operationId: removeTag
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A name; case does not matter.
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - example: latest
+        in: path
+        name: tag
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
+            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
+            \ that means nothing here. `name-invalid`: This cannot be a name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
+            \ has expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                tag-not-found:
+                  $ref: "#/components/examples/tag-not-found"
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: No such peer. `artifact-not-found`: No such\
+            \ artifact. `tag-not-found`: No such tag."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: The answer exists in another form only."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: The request is too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: The request is for another host."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: The request's headers are too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: The tracker has a fault."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: The tracker's store does not answer."
+      summary: Remove a tag
+      tags:
+      - artifacts
     get:
       operationId: getTag
       parameters:
@@ -885,6 +1178,206 @@ paths:
       summary: Get a tag and the version that it points to
       tags:
       - artifacts
+    put:
+      description: "For the owner. The tag must have 1 to 64 letters, digits, '.',\
+        \ '_' or '-', start with a letter or digit, and not look like a version (v7).\
+        \ After version-conflict, read the sequence and sign again."
+      operationId: moveTag
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A name; case does not matter.
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - example: latest
+        in: path
+        name: tag
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            examples:
+              form:
+                summary: "The form; the signature must be a real one, which covers\
+                  \ the cluster's id"
+                value:
+                  counter: 1790000000001
+                  number: 1
+                  signature: AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
+            schema:
+              $ref: "#/components/schemas/MoveTagRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Tag"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
+            \ The request cannot be read. `unknown-field`: The request has a field\
+            \ that means nothing here. `unknown-parameter`: The request has a parameter\
+            \ that means nothing here. `name-invalid`: This cannot be a name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
+            \ has expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                bad-signature:
+                  $ref: "#/components/examples/bad-signature"
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `bad-signature`: The signature\
+            \ does not fit. `no-key`: This name has no key."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+                version-not-found:
+                  $ref: "#/components/examples/version-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: No such peer. `artifact-not-found`: No such\
+            \ artifact. `version-not-found`: No such version."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: The answer exists in another form only."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: The request came too slowly."
+        "409":
+          content:
+            application/problem+json:
+              examples:
+                version-conflict:
+                  $ref: "#/components/examples/version-conflict"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`version-conflict`: The version number or tag counter has\
+            \ been used."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: The request is too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: The request's form is not understood."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: The request is for another host."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: The request's headers are too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: The tracker has a fault."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: The tracker's store does not answer."
+      summary: Create or move a tag
+      tags:
+      - artifacts
   /api/v1/artifacts/{owner}/{name}/versions:
     get:
       description: Newest first.
@@ -903,7 +1396,7 @@ paths:
         required: true
         schema:
           type: string
-      - description: The 'next' of the page before.
+      - description: The 'next' of the previous page.
         in: query
         name: after
         required: false
@@ -1238,10 +1731,176 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Publish a version and move 'latest' to it
+      summary: Publish a version and move a tag to it
       tags:
       - artifacts
   /api/v1/artifacts/{owner}/{name}/versions/{number}:
+    delete:
+      description: For the owner. Its number is never used again. Removing the last
+        version removes the artifact.
+      operationId: removeVersion
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A name; case does not matter.
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - example: 1
+        in: path
+        name: number
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - description: Also remove the tags that point to it. Otherwise a tagged version
+          is refused.
+        in: query
+        name: untag
+        required: false
+        schema:
+          type: boolean
+          default: false
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
+            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
+            \ that means nothing here. `name-invalid`: This cannot be a name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
+            \ has expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+                version-not-found:
+                  $ref: "#/components/examples/version-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: No such peer. `artifact-not-found`: No such\
+            \ artifact. `version-not-found`: No such version."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: The answer exists in another form only."
+        "409":
+          content:
+            application/problem+json:
+              examples:
+                version-tagged:
+                  $ref: "#/components/examples/version-tagged"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`version-tagged`: A tag points to the version."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: The request is too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: The request is for another host."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: The request's headers are too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: The tracker has a fault."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: The tracker's store does not answer."
+      summary: Remove a version
+      tags:
+      - artifacts
     get:
       operationId: getVersion
       parameters:
@@ -6185,6 +6844,15 @@ components:
         status: 404
         title: No such version
         type: urn:fileswarm:problem:version-not-found
+    version-tagged:
+      summary: A tag points to the version
+      value:
+        code: version-tagged
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 409
+        title: A tag points to the version
+        type: urn:fileswarm:problem:version-tagged
     wrong-host:
       summary: The request is for another host
       value:
@@ -6299,12 +6967,16 @@ components:
       - sequence
     Artifact:
       type: object
+      description: Has either latest or newest.
       properties:
         latest:
           $ref: "#/components/schemas/Tag"
         name:
           type: string
           example: model
+        newest:
+          $ref: "#/components/schemas/Version"
+          description: "The newest version, if the artifact has no tag 'latest'."
         online:
           type: boolean
           description: Whether the owner is online.
@@ -6704,6 +7376,36 @@ components:
       required:
       - text
       - to
+    MoveTagRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: "Optional signed fields: at most 8 entries, each with a key\
+            \ of 1 to 32 characters from a-z, 0-9 and '-' that starts with a letter,\
+            \ and a value of at most 256 characters without control characters."
+        counter:
+          type: integer
+          format: int64
+          description: Above the sequence's lastCounter.
+          maximum: 9007199254740991
+          minimum: 1
+        number:
+          type: integer
+          format: int64
+          description: The version's number.
+          maximum: 9007199254740991
+          minimum: 1
+        signature:
+          type: string
+          pattern: "[A-Za-z0-9_-]{86}"
+      required:
+      - counter
+      - number
+      - signature
     NewOffer:
       type: object
       additionalProperties: false
@@ -6909,6 +7611,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Peer"
+        next:
+          type:
+          - string
+          - "null"
+          description: Send it as 'after' for what follows; null at the end.
+      required:
+      - items
+      - next
+    PageTag:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Tag"
         next:
           type:
           - string
@@ -7193,6 +7910,11 @@ components:
       type: object
       description: The last move of a tag.
       properties:
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: Optional signed fields.
         counter:
           type: integer
           format: int64
@@ -7205,6 +7927,7 @@ components:
         version:
           $ref: "#/components/schemas/Version"
       required:
+      - attributes
       - counter
       - name
       - signature
@@ -7213,6 +7936,11 @@ components:
       type: object
       additionalProperties: false
       properties:
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: "Optional signed fields, bounded like those of a version."
         counter:
           type: integer
           format: int64
@@ -7221,7 +7949,7 @@ components:
           minimum: 1
         name:
           type: string
-          pattern: latest
+          pattern: "(?!v[0-9]+$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}"
         signature:
           type: string
           pattern: "[A-Za-z0-9_-]{86}"

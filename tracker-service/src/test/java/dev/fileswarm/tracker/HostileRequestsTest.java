@@ -249,8 +249,14 @@ class HostileRequestsTest {
     void missing_tokens() {
         Set<String> open = new TreeSet<>(AccessTest.FOR_STRANGERS);
         open.addAll(Set.of("listPeers", "getPeer", "listOffers", "listContents", "getContent", "listHolders"));
-        open.addAll(
-                Set.of("listArtifacts", "getArtifact", "getArtifactSequence", "listVersions", "getVersion", "getTag"));
+        open.addAll(Set.of(
+                "listArtifacts",
+                "getArtifact",
+                "getArtifactSequence",
+                "listVersions",
+                "getVersion",
+                "listTags",
+                "getTag"));
         assertThat(AccessTest.answeredToStrangers(api())).isEqualTo(open);
     }
 

@@ -17,13 +17,22 @@ public record TestVersion(
         String index,
         String body,
         String message,
-        Map<String, String> attributes) {
+        Map<String, String> attributes,
+        String tag) {
     private static final Instant TIME = Instant.parse("2026-09-21T14:13:20.123Z");
 
     /** A version with a fresh tree, whose counter equals its number. */
     public static TestVersion of(TestPeer owner, String name, long number) {
         return new TestVersion(
-                owner, name, number, number, TestContents.fresh(300), TestContents.fresh(1_000_000), "", Map.of());
+                owner,
+                name,
+                number,
+                number,
+                TestContents.fresh(300),
+                TestContents.fresh(1_000_000),
+                "",
+                Map.of(),
+                "latest");
     }
 
     public static String path(String owner, String name) {
@@ -32,19 +41,23 @@ public record TestVersion(
     }
 
     public TestVersion withCounter(long other) {
-        return new TestVersion(owner, name, number, other, index, body, message, attributes);
+        return new TestVersion(owner, name, number, other, index, body, message, attributes, tag);
     }
 
     public TestVersion withBody(String other) {
-        return new TestVersion(owner, name, number, counter, index, other, message, attributes);
+        return new TestVersion(owner, name, number, counter, index, other, message, attributes, tag);
     }
 
     public TestVersion withMessage(String other) {
-        return new TestVersion(owner, name, number, counter, index, body, other, attributes);
+        return new TestVersion(owner, name, number, counter, index, body, other, attributes, tag);
     }
 
     public TestVersion withAttributes(Map<String, String> other) {
-        return new TestVersion(owner, name, number, counter, index, body, message, other);
+        return new TestVersion(owner, name, number, counter, index, body, message, other, tag);
+    }
+
+    public TestVersion withTag(String other) {
+        return new TestVersion(owner, name, number, counter, index, body, message, attributes, other);
     }
 
     public String tree() {
@@ -66,8 +79,6 @@ public record TestVersion(
 
     public Map<String, Object> request() {
         long size = Math.min(9, Long.parseLong(body.split("-", -1)[1]));
-        String cluster = owner.trackerId();
-        String header = fields("cluster", cluster, "owner", owner.name().toLowerCase(Locale.ROOT), "name", name);
         String version = fields(
                 "number",
                 number,
@@ -83,7 +94,6 @@ public record TestVersion(
                 TIME.toEpochMilli(),
                 "message",
                 message);
-        String tag = fields("tag", "latest", "number", number, "tree", tree(), "counter", counter);
         return Api.body(
                 "number",
                 number,
@@ -102,15 +112,35 @@ public record TestVersion(
                 "attributes",
                 attributes,
                 "signature",
-                owner.sign("fileswarm-version/1\n" + header + version + signed(attributes)),
+                owner.sign("fileswarm-version/1\n" + header() + version + signed(attributes)),
                 "tag",
-                Api.body(
-                        "name",
-                        "latest",
-                        "counter",
-                        counter,
-                        "signature",
-                        owner.sign("fileswarm-tag/1\n" + header + tag)));
+                Api.body("name", tag, "counter", counter, "signature", signMove(tag, counter, Map.of())));
+    }
+
+    /** Moves a tag to this version, which must have been published. */
+    public Api.Answer moveTag(String tagName, long tagCounter) {
+        return owner.api().send("PUT", path() + "/tags/" + tagName, moveRequest(tagName, tagCounter, Map.of()));
+    }
+
+    public Map<String, Object> moveRequest(String tagName, long tagCounter, Map<String, String> tagAttributes) {
+        return Api.body(
+                "number",
+                number,
+                "counter",
+                tagCounter,
+                "attributes",
+                tagAttributes,
+                "signature",
+                signMove(tagName, tagCounter, tagAttributes));
+    }
+
+    private String signMove(String tagName, long tagCounter, Map<String, String> tagAttributes) {
+        String move = fields("tag", tagName, "number", number, "tree", tree(), "counter", tagCounter);
+        return owner.sign("fileswarm-tag/1\n" + header() + move + signed(tagAttributes));
+    }
+
+    private String header() {
+        return fields("cluster", owner.trackerId(), "owner", owner.name().toLowerCase(Locale.ROOT), "name", name);
     }
 
     private static String signed(Map<String, String> attributes) {

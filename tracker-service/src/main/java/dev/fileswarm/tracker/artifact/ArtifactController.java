@@ -25,6 +25,7 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -35,16 +36,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/artifacts")
 class ArtifactController {
-    private static final String AFTER = "The 'next' of the page before.";
+    private static final String AFTER = "The 'next' of the previous page.";
 
     private final ArtifactQueries queries;
     private final Publisher publisher;
+    private final Tags tags;
     private final ArtifactRemoval removal;
     private final Peers peers;
 
-    ArtifactController(ArtifactQueries queries, Publisher publisher, ArtifactRemoval removal, Peers peers) {
+    ArtifactController(ArtifactQueries queries, Publisher publisher, Tags tags, ArtifactRemoval removal, Peers peers) {
         this.queries = queries;
         this.publisher = publisher;
+        this.tags = tags;
         this.removal = removal;
         this.peers = peers;
     }
@@ -53,7 +56,7 @@ class ArtifactController {
             operationId = "listArtifacts",
             summary = "List or search artifacts",
             description =
-                    "By name in lower case, then owner. A page may be short although more follows: go by 'next' alone.")
+                    "By name in lower case, then owner. A short page need not be the last: follow 'next' until it is null.")
     @GetMapping
     Page<ArtifactView> list(
             @Parameter(description = "Words: each must be the start of a word of the name. Case does not matter.")
@@ -92,7 +95,7 @@ class ArtifactController {
             throw new ProblemException(
                     ErrorCode.NOT_ALLOWED, "Only '" + owner + "' and operators can remove " + id + ".");
         }
-        if (!removal.remove(id)) throw ArtifactQueries.notFound(id);
+        if (!removal.remove(id)) throw NotFound.artifact(id);
     }
 
     @Operation(
@@ -107,7 +110,7 @@ class ArtifactController {
 
     @Operation(
             operationId = "publishVersion",
-            summary = "Publish a version and move 'latest' to it",
+            summary = "Publish a version and move a tag to it",
             description =
                     "For the owner. The first version creates the artifact, whose name " + ArtifactId.NAME_RULE
                             + ". docs/artifacts.md specifies the signatures. After version-conflict, read the sequence and sign again.")
@@ -131,12 +134,7 @@ class ArtifactController {
             @Valid @RequestBody PublishRequest request,
             Caller caller) {
         ArtifactId id = new ArtifactId(owner, name);
-        PeerInfo self = peers.keyHolder(caller);
-        if (!self.name().equals(owner)) {
-            throw new ProblemException(
-                    ErrorCode.NOT_ALLOWED,
-                    "You are signed in as '" + self.name() + "': only '" + owner + "' can publish " + id + ".");
-        }
+        PeerInfo self = requireOwner(id, caller);
         Publisher.Result result = publisher.publish(self, id, request);
         return ResponseEntity.status(result.created() ? HttpStatus.CREATED : HttpStatus.OK)
                 .body(queries.view(self, name, result.version(), caller));
@@ -162,10 +160,103 @@ class ArtifactController {
         return queries.version(new ArtifactId(owner, name), number, caller);
     }
 
+    @Operation(
+            operationId = "removeVersion",
+            summary = "Remove a version",
+            description =
+                    "For the owner. Its number is never used again. Removing the last version removes the artifact.")
+    @Fails({
+        ErrorCode.VALIDATION_FAILED,
+        ErrorCode.NOT_ALLOWED,
+        ErrorCode.NO_KEY,
+        ErrorCode.UNKNOWN_PEER,
+        ErrorCode.ARTIFACT_NOT_FOUND,
+        ErrorCode.VERSION_NOT_FOUND,
+        ErrorCode.VERSION_TAGGED
+    })
+    @DeleteMapping("/{owner}/{name}/versions/{number}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeVersion(
+            @PathVariable PeerName owner,
+            @PathVariable String name,
+            @PathVariable @Min(1) long number,
+            @Parameter(description = "Also remove the tags that point to it. Otherwise a tagged version is refused.")
+                    @RequestParam(defaultValue = "false")
+                    boolean untag,
+            Caller caller) {
+        ArtifactId id = new ArtifactId(owner, name);
+        removal.removeVersion(requireOwner(id, caller), id, number, untag);
+    }
+
+    @Operation(operationId = "listTags", summary = "List an artifact's tags", description = "By name.")
+    @Fails(ErrorCode.ARTIFACT_NOT_FOUND)
+    @GetMapping("/{owner}/{name}/tags")
+    Page<TagView> tags(
+            @PathVariable PeerName owner,
+            @PathVariable String name,
+            @Parameter(description = AFTER) @RequestParam(required = false) @Nullable String after,
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            Caller caller) {
+        return queries.tags(new ArtifactId(owner, name), after, limit, caller);
+    }
+
     @Operation(operationId = "getTag", summary = "Get a tag and the version that it points to")
     @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
     @GetMapping("/{owner}/{name}/tags/{tag}")
     TagView tag(@PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
+        TagMove.requireValidName(tag);
         return queries.tag(new ArtifactId(owner, name), tag, caller);
+    }
+
+    @Operation(
+            operationId = "moveTag",
+            summary = "Create or move a tag",
+            description = "For the owner. The tag " + TagMove.NAME_RULE
+                    + ". After version-conflict, read the sequence and sign again.")
+    @Fails({
+        ErrorCode.NOT_ALLOWED,
+        ErrorCode.NO_KEY,
+        ErrorCode.BAD_SIGNATURE,
+        ErrorCode.UNKNOWN_PEER,
+        ErrorCode.ARTIFACT_NOT_FOUND,
+        ErrorCode.VERSION_NOT_FOUND,
+        ErrorCode.VERSION_CONFLICT
+    })
+    @PutMapping("/{owner}/{name}/tags/{tag}")
+    TagView moveTag(
+            @PathVariable PeerName owner,
+            @PathVariable String name,
+            @PathVariable String tag,
+            @Valid @RequestBody MoveTagRequest request,
+            Caller caller) {
+        ArtifactId id = new ArtifactId(owner, name);
+        PeerInfo self = requireOwner(id, caller);
+        TagMove move = request.toMove(tag);
+        return TagView.of(move, queries.view(self, name, tags.move(self, id, move), caller));
+    }
+
+    @Operation(operationId = "removeTag", summary = "Remove a tag", description = "For the owner. The version stays.")
+    @Fails({
+        ErrorCode.VALIDATION_FAILED,
+        ErrorCode.NOT_ALLOWED,
+        ErrorCode.NO_KEY,
+        ErrorCode.UNKNOWN_PEER,
+        ErrorCode.ARTIFACT_NOT_FOUND,
+        ErrorCode.TAG_NOT_FOUND
+    })
+    @DeleteMapping("/{owner}/{name}/tags/{tag}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeTag(@PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
+        TagMove.requireValidName(tag);
+        ArtifactId id = new ArtifactId(owner, name);
+        tags.remove(requireOwner(id, caller), id, tag);
+    }
+
+    private PeerInfo requireOwner(ArtifactId id, Caller caller) {
+        PeerInfo self = peers.keyHolder(caller);
+        if (self.name().equals(id.owner())) return self;
+        throw new ProblemException(
+                ErrorCode.NOT_ALLOWED,
+                "You are signed in as '" + self.name() + "': only '" + id.owner() + "' can change " + id + ".");
     }
 }

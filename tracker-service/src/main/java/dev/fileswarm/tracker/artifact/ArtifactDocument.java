@@ -4,7 +4,12 @@ import dev.fileswarm.tracker.content.FileName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.shared.PeerName;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
@@ -20,7 +25,9 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param lastNumber the highest version number ever used
  * @param lastCounter the highest tag counter ever used
  * @param removedThrough versions up to this number have been removed
- * @param latest null in a tombstone
+ * @param lastRemoved the version that was last removed on its own. It is hidden here, in the same write that checks its tags.
+ * @param latest null if there is no such tag
+ * @param revision the number of updates; null before the first
  */
 @Document(ArtifactStore.ARTIFACTS)
 record ArtifactDocument(
@@ -32,13 +39,31 @@ record ArtifactDocument(
         long lastNumber,
         long lastCounter,
         long removedThrough,
-        @Nullable TagMove latest) {
+        @Nullable Long lastRemoved,
+        @Nullable TagMove latest,
+        List<TagMove> otherTags,
+        @Nullable Long revision) {
     static final String NOBODY = "";
+
+    ArtifactDocument {
+        otherTags = Objects.requireNonNullElse(otherTags, List.of());
+    }
 
     /** The state of a name that has never been used. */
     static ArtifactDocument unused(ArtifactId id) {
         return new ArtifactDocument(
-                id.key(), id.owner().key(), id.name(), NOBODY, FileName.words(id.name()), 0, 0, 0, null);
+                id.key(),
+                id.owner().key(),
+                id.name(),
+                NOBODY,
+                FileName.words(id.name()),
+                0,
+                0,
+                0,
+                null,
+                null,
+                List.of(),
+                null);
     }
 
     ArtifactId artifactId() {
@@ -56,6 +81,106 @@ record ArtifactDocument(
 
     /** Whether the version is completely published and has not been removed. */
     boolean contains(VersionDocument version) {
-        return version.member().equals(member) && version.number() > removedThrough && version.number() <= lastNumber;
+        return version.member().equals(member)
+                && version.number() > removedThrough
+                && version.number() <= lastNumber
+                && !Objects.equals(lastRemoved, version.number());
+    }
+
+    /** All tags, by name. */
+    List<TagMove> tags() {
+        return Stream.concat(Stream.ofNullable(latest), otherTags.stream())
+                .sorted(Comparator.comparing(TagMove::name))
+                .toList();
+    }
+
+    Optional<TagMove> tag(String tagName) {
+        return tags().stream().filter(move -> move.name().equals(tagName)).findFirst();
+    }
+
+    /** Makes a stored version visible. Its tag move applies too, unless a later move or a removal came first. Idempotent. */
+    ArtifactDocument withVersion(VersionDocument version) {
+        boolean isApplicable = (isTombstone() || member.equals(version.member()))
+                && version.number() > removedThrough
+                && version.tag().counter() > lastCounter;
+        ArtifactDocument numbered = withUsedNumber(version.number());
+        if (!isApplicable) return numbered;
+        return numbered.withVersions(version.member(), numbered.lastNumber, removedThrough, lastRemoved)
+                .withTag(version.tag());
+    }
+
+    ArtifactDocument withUsedNumber(long number) {
+        return withVersions(member, Math.max(lastNumber, number), removedThrough, lastRemoved);
+    }
+
+    /** Hides a version, and drops the tags that point to it. */
+    ArtifactDocument withoutVersion(long number) {
+        return withVersions(member, lastNumber, removedThrough, number).withoutTags(move -> move.number() == number);
+    }
+
+    ArtifactDocument withTag(TagMove move) {
+        Stream<TagMove> others = tags().stream().filter(other -> !other.name().equals(move.name()));
+        return withTags(Stream.concat(others, Stream.of(move)).toList(), move.counter());
+    }
+
+    /** Keeps {@code lastCounter}, so that no earlier move can bring a dropped tag back. */
+    ArtifactDocument withoutTags(Predicate<TagMove> dropped) {
+        return withTags(tags().stream().filter(dropped.negate()).toList(), lastCounter);
+    }
+
+    ArtifactDocument toTombstone() {
+        return withVersions(NOBODY, lastNumber, lastNumber, null).withTags(List.of(), lastCounter);
+    }
+
+    /** Derives the words anew, because they are reindexed without a new revision. */
+    ArtifactDocument withNextRevision() {
+        return new ArtifactDocument(
+                id,
+                owner,
+                name,
+                member,
+                FileName.words(name),
+                lastNumber,
+                lastCounter,
+                removedThrough,
+                lastRemoved,
+                latest,
+                otherTags,
+                revision == null ? 1 : revision + 1);
+    }
+
+    private ArtifactDocument withVersions(
+            String newMember, long newLastNumber, long newRemovedThrough, @Nullable Long newLastRemoved) {
+        return new ArtifactDocument(
+                id,
+                owner,
+                name,
+                newMember,
+                words,
+                newLastNumber,
+                lastCounter,
+                newRemovedThrough,
+                newLastRemoved,
+                latest,
+                otherTags,
+                revision);
+    }
+
+    private ArtifactDocument withTags(List<TagMove> tags, long newLastCounter) {
+        TagMove newLatest = tags.stream().filter(TagMove::isLatest).findFirst().orElse(null);
+        List<TagMove> others = tags.stream().filter(move -> !move.isLatest()).toList();
+        return new ArtifactDocument(
+                id,
+                owner,
+                name,
+                member,
+                words,
+                lastNumber,
+                newLastCounter,
+                removedThrough,
+                lastRemoved,
+                newLatest,
+                others,
+                revision);
     }
 }

@@ -4,8 +4,6 @@ import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
-import dev.fileswarm.tracker.problem.ErrorCode;
-import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
@@ -13,6 +11,7 @@ import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.swarm.CompleteCopies;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,14 +29,15 @@ class ArtifactQueries {
     private final CompleteCopies copies;
 
     /** An artifact whose owner is still registered. */
-    private record Owned(ArtifactDocument artifact, PeerInfo owner, TagMove latest) {
+    private record Owned(ArtifactDocument artifact, PeerInfo owner) {
         static Optional<Owned> of(ArtifactDocument artifact, @Nullable PeerInfo owner) {
-            if (owner == null || !artifact.belongsTo(owner)) return Optional.empty();
-            return Optional.ofNullable(artifact.latest()).map(latest -> new Owned(artifact, owner, latest));
+            return owner == null || !artifact.belongsTo(owner)
+                    ? Optional.empty()
+                    : Optional.of(new Owned(artifact, owner));
         }
 
-        String latestKey() {
-            return artifact.artifactId().versionKey(latest.number());
+        String versionKey(TagMove move) {
+            return artifact.artifactId().versionKey(move.number());
         }
     }
 
@@ -66,24 +66,34 @@ class ArtifactQueries {
     ArtifactView artifact(ArtifactId id, Caller reader) {
         return views(List.of(existing(id)), blocks.sightOf(reader)).stream()
                 .findFirst()
-                .orElseThrow(() -> notFound(id));
+                .orElseThrow(() -> NotFound.artifact(id));
     }
 
     TagView tag(ArtifactId id, String name, Caller reader) {
-        TagView latest = artifact(id, reader).latest();
-        if (latest.name().equals(name)) return latest;
-        throw new ProblemException(
-                ErrorCode.TAG_NOT_FOUND, id + " has no such tag. It has the tag '" + latest.name() + "'.");
+        Owned owned = existing(id);
+        return views(owned, owned.artifact().tag(name).stream().toList(), blocks.sightOf(reader)).stream()
+                .findFirst()
+                .orElseThrow(() -> NotFound.tag(owned.artifact(), name));
+    }
+
+    Page<TagView> tags(ArtifactId id, @Nullable String after, int limit, Caller reader) {
+        String previous = Objects.requireNonNullElse(Cursor.TAGS.key(after), "");
+        Owned owned = existing(id);
+        Page<TagMove> page = Page.cut(
+                owned.artifact().tags().stream()
+                        .filter(move -> move.name().compareTo(previous) > 0)
+                        .limit(limit + 1L)
+                        .toList(),
+                limit,
+                move -> Cursor.TAGS.behind(move.name()));
+        return new Page<>(views(owned, page.items(), blocks.sightOf(reader)), page.next());
     }
 
     VersionView version(ArtifactId id, long number, Caller reader) {
         Owned owned = existing(id);
         VersionDocument version = versions.find(id, number)
                 .filter(owned.artifact()::contains)
-                .orElseThrow(() -> new ProblemException(
-                        ErrorCode.VERSION_NOT_FOUND,
-                        id + " has no version v" + number + ". Its latest is v"
-                                + owned.latest().number() + "."));
+                .orElseThrow(() -> NotFound.version(id, number));
         return view(owned.owner(), id.name(), version, blocks.sightOf(reader));
     }
 
@@ -92,7 +102,7 @@ class ArtifactQueries {
         Owned owned = existing(id);
         ArtifactDocument artifact = owned.artifact();
         Page<VersionDocument> page = Page.cut(
-                versions.page(id, artifact.removedThrough(), Math.min(artifact.lastNumber(), below - 1), limit + 1),
+                versions.page(artifact, below, limit + 1),
                 limit,
                 version -> Cursor.VERSIONS.behind(Long.toString(version.number())));
         Sight sight = blocks.sightOf(reader);
@@ -113,35 +123,51 @@ class ArtifactQueries {
         return view(owner, name, version, blocks.sightOf(reader));
     }
 
-    static ProblemException notFound(ArtifactId id) {
-        return new ProblemException(
-                ErrorCode.ARTIFACT_NOT_FOUND, "There is no artifact " + id + ". Check the name: case matters.");
-    }
-
     private Owned existing(ArtifactId id) {
-        return Owned.of(artifacts.get(id), peers.find(id.owner()).orElse(null)).orElseThrow(() -> notFound(id));
+        return Owned.of(artifacts.get(id), peers.find(id.owner()).orElse(null))
+                .orElseThrow(() -> NotFound.artifact(id));
     }
 
     /** Leaves out artifacts that were removed after they were read. */
     private List<ArtifactView> views(List<Owned> all, Sight sight) {
-        Map<String, VersionDocument> latest = versions
-                .findAll(all.stream().map(Owned::latestKey).toList())
-                .stream()
-                .collect(Collectors.toMap(VersionDocument::id, Function.identity()));
+        Map<String, VersionDocument> latest = versionsByKey(all.stream()
+                .flatMap(owned -> Stream.ofNullable(owned.artifact().latest()).map(owned::versionKey)));
         return all.stream()
-                .flatMap(owned ->
-                        Stream.ofNullable(latest.get(owned.latestKey())).map(version -> view(owned, version, sight)))
+                .flatMap(owned -> view(owned, latest, sight).stream())
                 .toList();
     }
 
-    private ArtifactView view(Owned owned, VersionDocument version, Sight sight) {
+    private Optional<ArtifactView> view(Owned owned, Map<String, VersionDocument> latestVersions, Sight sight) {
+        String owner = owned.owner().name().text();
         String name = owned.artifact().name();
-        TagMove move = owned.latest();
-        return new ArtifactView(
-                owned.owner().name().text(),
-                name,
-                sight.see(owned.owner()).online(),
-                new TagView(move.name(), move.counter(), move.signature(), view(owned.owner(), name, version, sight)));
+        boolean online = sight.see(owned.owner()).online();
+        TagMove latest = owned.artifact().latest();
+        if (latest != null) {
+            return view(owned, latest, latestVersions, sight)
+                    .map(tag -> new ArtifactView(owner, name, online, tag, null));
+        }
+        return versions.newest(owned.artifact())
+                .map(newest -> new ArtifactView(owner, name, online, null, view(owned.owner(), name, newest, sight)));
+    }
+
+    /** Leaves out tags whose version was removed after they were read. */
+    private List<TagView> views(Owned owned, List<TagMove> moves, Sight sight) {
+        Map<String, VersionDocument> tagged = versionsByKey(moves.stream().map(owned::versionKey));
+        return moves.stream()
+                .flatMap(move -> view(owned, move, tagged, sight).stream())
+                .toList();
+    }
+
+    private Optional<TagView> view(Owned owned, TagMove move, Map<String, VersionDocument> tagged, Sight sight) {
+        return Optional.ofNullable(tagged.get(owned.versionKey(move)))
+                .filter(owned.artifact()::contains)
+                .map(version ->
+                        TagView.of(move, view(owned.owner(), owned.artifact().name(), version, sight)));
+    }
+
+    private Map<String, VersionDocument> versionsByKey(Stream<String> keys) {
+        return versions.findAll(keys.distinct().toList()).stream()
+                .collect(Collectors.toMap(VersionDocument::id, Function.identity()));
     }
 
     private VersionView view(PeerInfo owner, String name, VersionDocument version, Sight sight) {

@@ -2,16 +2,20 @@ package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerEvent;
+import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.ProblemException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Removes artifacts on request and when their owner deregisters. A tombstone always stays. */
+/** Removes artifacts and versions on request, and artifacts when their owner deregisters. A tombstone always stays. */
 @Component
 class ArtifactRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactRemoval.class);
@@ -37,11 +41,42 @@ class ArtifactRemoval {
         boolean removed = false;
         ArtifactDocument artifact = artifacts.get(id);
         while (!removed && !artifact.isTombstone() && artifact.member().equals(member)) {
-            removed = artifacts.tombstone(artifact);
+            removed = artifacts.replace(artifact, artifact.toTombstone());
             artifact = artifacts.get(id);
         }
         if (artifact.removedThrough() > 0) versions.deleteThrough(id, artifact.removedThrough());
         return removed;
+    }
+
+    /**
+     * Removes one version, and the artifact with its last version.
+     *
+     * @param untag whether to remove the version's tags too, rather than refuse a version that has any
+     */
+    void removeVersion(PeerInfo owner, ArtifactId id, long number, boolean untag) {
+        artifacts.update(id, artifact -> {
+            if (!artifact.belongsTo(owner)) throw NotFound.artifact(id);
+            // The previous removal may have been interrupted, and is about to be forgotten.
+            if (artifact.lastRemoved() != null) versions.tombstone(id, artifact.lastRemoved());
+            if (versions.find(id, number).filter(artifact::contains).isEmpty()) throw NotFound.version(id, number);
+            if (!untag) requireUntagged(artifact, number);
+            return artifact.withoutVersion(number);
+        });
+        versions.tombstone(id, number);
+        ArtifactDocument rest = artifacts.update(
+                id,
+                artifact -> versions.page(artifact, Long.MAX_VALUE, 1).isEmpty() ? artifact.toTombstone() : artifact);
+        if (rest.isTombstone()) versions.deleteThrough(id, rest.removedThrough());
+    }
+
+    private static void requireUntagged(ArtifactDocument artifact, long number) {
+        String tags = artifact.tags().stream()
+                .filter(move -> move.number() == number)
+                .map(TagMove::name)
+                .collect(Collectors.joining(", "));
+        if (tags.isEmpty()) return;
+        throw new ProblemException(
+                ErrorCode.VERSION_TAGGED, artifact.artifactId() + ":v" + number + " is tagged " + tags + ".");
     }
 
     /** Runs before the name is released. If it fails, the name stays and the deregistration is repeated. */

@@ -7,6 +7,7 @@ import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Sort;
@@ -14,7 +15,6 @@ import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
 import org.springframework.data.mongodb.core.query.Criteria;
 import org.springframework.data.mongodb.core.query.Query;
-import org.springframework.data.mongodb.core.query.Update;
 import org.springframework.stereotype.Repository;
 
 /** Reads and updates artifacts. Every update is one conditional write, so any number of trackers may share the store. */
@@ -53,7 +53,7 @@ class ArtifactStore implements StoreIndexes {
 
     /** Artifacts other than tombstones, in the order of their ids. */
     List<ArtifactDocument> page(Filter filter, @Nullable String after, int count) {
-        Query query = Query.query(where("latest").exists(true));
+        Query query = Query.query(where("member").ne(ArtifactDocument.NOBODY));
         if (filter.name() != null) query.addCriteria(where("name").is(filter.name()));
         if (filter.owner() != null)
             query.addCriteria(where("owner").is(filter.owner().key()));
@@ -86,50 +86,21 @@ class ArtifactStore implements StoreIndexes {
                 .toList();
     }
 
-    void insertIfAbsent(ArtifactId id) {
-        BulkInsert.missingEntities(mongo, ARTIFACTS, List.of(ArtifactDocument.unused(id)));
+    /** Applies a change to the current state and returns the result. The change is repeated if another update came between. */
+    ArtifactDocument update(ArtifactId id, UnaryOperator<ArtifactDocument> change) {
+        while (true) {
+            ArtifactDocument read = get(id);
+            ArtifactDocument changed = change.apply(read);
+            if (changed.equals(read) || replace(read, changed)) return changed;
+        }
     }
 
-    /**
-     * Makes a stored version visible and applies its tag move, unless the version was removed or the tag has moved on.
-     * Idempotent.
-     */
-    void advanceTo(ArtifactId id, VersionDocument version) {
-        Query applicable = Query.query(where("_id")
-                .is(id.key())
-                .and("member")
-                .in(ArtifactDocument.NOBODY, version.member())
-                .and("removedThrough")
-                .lt(version.number())
-                .and("lastCounter")
-                .lt(version.tag().counter()));
-        Update move = new Update()
-                .set("member", version.member())
-                .set("latest", version.tag())
-                .set("lastCounter", version.tag().counter())
-                .max("lastNumber", version.number());
-        if (mongo.updateFirst(applicable, move, ArtifactDocument.class).getMatchedCount() == 0)
-            markUsed(id, version.number());
-    }
-
-    /** Records that a number is taken. */
-    void markUsed(ArtifactId id, long number) {
-        mongo.updateFirst(
-                Query.query(where("_id").is(id.key())), new Update().max("lastNumber", number), ArtifactDocument.class);
-    }
-
-    /** Turns the artifact into a tombstone. Returns false if it has changed since it was read. */
-    boolean tombstone(ArtifactDocument read) {
-        Query unchanged = Query.query(where("_id")
-                .is(read.id())
-                .and("member")
-                .is(read.member())
-                .and("lastNumber")
-                .is(read.lastNumber()));
-        Update removal = new Update()
-                .set("member", ArtifactDocument.NOBODY)
-                .set("removedThrough", read.lastNumber())
-                .unset("latest");
-        return mongo.updateFirst(unchanged, removal, ArtifactDocument.class).getMatchedCount() > 0;
+    /** Stores a new state. Returns false if the artifact has changed since it was read. */
+    boolean replace(ArtifactDocument read, ArtifactDocument changed) {
+        ArtifactDocument next = changed.withNextRevision();
+        if (read.lastNumber() == 0
+                && BulkInsert.missingEntities(mongo, ARTIFACTS, List.of(next)).isEmpty()) return true;
+        Query unchanged = Query.query(where("_id").is(read.id()).and("revision").is(read.revision()));
+        return mongo.replace(unchanged, next).getMatchedCount() > 0;
     }
 }

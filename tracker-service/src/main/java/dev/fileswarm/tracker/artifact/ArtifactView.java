@@ -1,8 +1,11 @@
 package dev.fileswarm.tracker.artifact;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
-@Schema(name = "Artifact")
+@Schema(name = "Artifact", description = "Has either latest or newest.")
+@JsonInclude(JsonInclude.Include.NON_NULL)
 record ArtifactView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, example = "ann")
         String owner,
@@ -13,4 +16,7 @@ record ArtifactView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, description = "Whether the owner is online.")
         boolean online,
 
-        TagView latest) {}
+        @Nullable TagView latest,
+
+        @Schema(description = "The newest version, if the artifact has no tag 'latest'.") @Nullable
+        VersionView newest) {}

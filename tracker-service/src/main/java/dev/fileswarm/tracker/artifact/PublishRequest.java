@@ -50,11 +50,14 @@ record PublishRequest(
     static final String SIGNATURE_RULE = "must be 64 bytes in base64url without padding";
 
     record TagMoveRequest(
-            @NotNull @Pattern(regexp = TagMove.LATEST, message = "must be " + TagMove.LATEST)
+            @NotNull @Pattern(regexp = TagMove.NAME_PATTERN, message = TagMove.NAME_RULE)
             String name,
 
             @NotNull @Min(1) @Max(MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
             Long counter,
+
+            @Schema(description = "Optional signed fields, bounded like those of a version.") @Nullable
+            Map<String, String> attributes,
 
             @NotNull @Pattern(regexp = SIGNATURE, message = SIGNATURE_RULE)
             String signature) {}
@@ -73,7 +76,12 @@ record PublishRequest(
                     "must have at most " + MAX_MESSAGE_LENGTH
                             + " characters, and no control characters except line feed and tab");
         }
-        TagMove move = new TagMove(tag.name(), number, tag.counter(), tag.signature());
+        TagMove move = new TagMove(
+                tag.name(),
+                number,
+                tag.counter(),
+                Attributes.requireValid("tag.attributes", tag.attributes()),
+                tag.signature());
         return new VersionDocument(
                 id.versionKey(number),
                 member,

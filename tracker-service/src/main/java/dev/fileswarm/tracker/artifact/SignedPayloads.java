@@ -23,15 +23,16 @@ final class SignedPayloads {
                 fields(version.attributes()));
     }
 
-    static byte[] ofTagMove(String cluster, ArtifactId id, VersionDocument version) {
+    static byte[] ofTagMove(String cluster, ArtifactId id, TagMove move, String tree) {
         return payload(
                 "fileswarm-tag/1",
                 cluster,
                 id,
-                field("tag", version.tag().name()),
-                field("number", version.number()),
-                field("tree", version.tree()),
-                field("counter", version.tag().counter()));
+                field("tag", move.name()),
+                field("number", move.number()),
+                field("tree", tree),
+                field("counter", move.counter()),
+                fields(move.attributes()));
     }
 
     private static byte[] payload(String domain, String cluster, ArtifactId id, String... fields) {

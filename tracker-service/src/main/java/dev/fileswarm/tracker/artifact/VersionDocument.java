@@ -9,10 +9,10 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
 /**
- * One signed version. Never changes.
+ * One signed version. Never changes until it is removed.
  *
  * @param id see {@link ArtifactId#versionKey}; its uniqueness decides between concurrent publishers
- * @param member the owner's {@link Membership}
+ * @param member the owner's {@link Membership}; {@link ArtifactDocument#NOBODY} in a tombstone
  * @param size the sum of the file sizes in bytes
  * @param tag the tag move that was published with the version, so that any tracker can complete the publish
  */

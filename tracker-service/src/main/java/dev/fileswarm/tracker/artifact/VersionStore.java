@@ -12,6 +12,7 @@ import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
 import org.springframework.data.mongodb.core.query.Query;
+import org.springframework.data.mongodb.core.query.Update;
 import org.springframework.stereotype.Repository;
 
 /** Reads, inserts and deletes versions. {@link ArtifactDocument#contains} decides which of them are visible. */
@@ -38,9 +39,19 @@ class VersionStore implements StoreIndexes {
         return keys.isEmpty() ? List.of() : mongo.find(Query.query(where("_id").in(keys)), VersionDocument.class);
     }
 
-    /** Versions numbered above {@code above} and up to {@code through}, newest first. */
-    List<VersionDocument> page(ArtifactId id, long above, long through, int count) {
-        return mongo.find(OneAnswer.of(count, range(id, above, through).with(Sort.by("id"))), VersionDocument.class);
+    /** The artifact's versions numbered below {@code below}, newest first. */
+    List<VersionDocument> page(ArtifactDocument artifact, long below, int count) {
+        Query query = range(
+                        artifact.artifactId(), artifact.removedThrough(), Math.min(artifact.lastNumber(), below - 1))
+                .addCriteria(where("member").ne(ArtifactDocument.NOBODY));
+        return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), VersionDocument.class);
+    }
+
+    Optional<VersionDocument> newest(ArtifactDocument artifact) {
+        // The first may be the one whose removal is still in progress.
+        return page(artifact, Long.MAX_VALUE, 2).stream()
+                .filter(artifact::contains)
+                .findFirst();
     }
 
     /** Returns false if the number is taken. */
@@ -54,7 +65,18 @@ class VersionStore implements StoreIndexes {
 
     /** The memberships that own a version. */
     List<String> members() {
-        return mongo.findDistinct(new Query(), "member", VersionDocument.class, String.class);
+        return mongo.findDistinct(new Query(), "member", VersionDocument.class, String.class).stream()
+                .filter(member -> !member.equals(ArtifactDocument.NOBODY))
+                .toList();
+    }
+
+    /** Turns a version into a tombstone, which counts against no quota and keeps a delayed publish from taking its number. */
+    void tombstone(ArtifactId id, long number) {
+        Update removal = new Update()
+                .set("member", ArtifactDocument.NOBODY)
+                .set("message", "")
+                .unset("attributes");
+        mongo.updateFirst(Query.query(where("_id").is(id.versionKey(number))), removal, VersionDocument.class);
     }
 
     void deleteThrough(ArtifactId id, long number) {

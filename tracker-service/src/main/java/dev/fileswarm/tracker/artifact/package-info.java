@@ -1,5 +1,5 @@
 /**
- * Artifacts, their signed versions and the signed {@code latest} tag (docs/artifacts.md).
+ * Artifacts, their signed versions and their signed tags (docs/artifacts.md).
  *
  * <p>The store has no transactions, so a publish takes two writes. Inserting the version under its unique id claims the
  * number; updating the artifact then makes the version visible and moves the tag. A request that finds a claimed number

@@ -35,6 +35,7 @@ class Completion implements GlobalOpenApiCustomizer {
             "getArtifactSequence",
             "listVersions",
             "getVersion",
+            "listTags",
             "getTag");
 
     /** Parts of requests that are not named as such: unknown fields are refused in them too. */

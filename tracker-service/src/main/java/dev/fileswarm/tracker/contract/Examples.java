@@ -20,7 +20,11 @@ final class Examples {
             "publishVersion",
             "listVersions",
             "getVersion",
-            "getTag");
+            "removeVersion",
+            "listTags",
+            "getTag",
+            "moveTag",
+            "removeTag");
     private static final String NAME = "ann";
     private static final String MESSAGE = "1790000000000-00c0ffee00";
     private static final String SIGNATURE_OF_NOBODY = "A".repeat(86);
@@ -111,6 +115,11 @@ final class Examples {
                                         1_790_000_000_000L,
                                         "signature",
                                         SIGNATURE_OF_NOBODY))));
+            case "moveTag" ->
+                List.of(new Body(
+                        "form",
+                        "The form; the signature must be a real one, which covers the cluster's id",
+                        Map.of("number", 1, "counter", 1_790_000_000_001L, "signature", SIGNATURE_OF_NOBODY)));
             case "sendMessage" ->
                 List.of(
                         new Body("plain", "A message", Map.of("to", NAME, "text", "hello ann")),

@@ -7,6 +7,7 @@ public enum Quota {
     ARTIFACTS_PER_PEER(10_000),
     /** Across all artifacts of one owner. */
     VERSIONS_PER_PEER(100_000),
+    TAGS_PER_ARTIFACT(100),
 
     /** A quarter of all that there are: some thousand agents behind one address fit, each with its stream of events. */
     CONNECTIONS_PER_ADDRESS(2_000);

@@ -43,6 +43,7 @@ public enum ErrorCode {
     PEER_OFFLINE(HttpStatus.CONFLICT, "The peer is offline"),
     INBOX_FULL(HttpStatus.CONFLICT, "The inbox is full"),
     MESSAGE_ID_USED(HttpStatus.CONFLICT, "The id belongs to another message"),
+    VERSION_TAGGED(HttpStatus.CONFLICT, "A tag points to the version"),
     VERSION_CONFLICT(HttpStatus.CONFLICT, "The version number or tag counter has been used"),
     TOO_LARGE(HttpStatus.CONTENT_TOO_LARGE, "The request is too large"),
     UNSUPPORTED_MEDIA_TYPE(HttpStatus.UNSUPPORTED_MEDIA_TYPE, "The request's form is not understood"),

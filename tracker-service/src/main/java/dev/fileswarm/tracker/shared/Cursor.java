@@ -18,7 +18,8 @@ public enum Cursor {
     BLOCKS,
     MESSAGES,
     ARTIFACTS,
-    VERSIONS;
+    VERSIONS,
+    TAGS;
 
     private static final int MAX_TEXT = 2_048;
 

@@ -22,7 +22,9 @@ class ArtifactVectorsTest {
     private static final JsonNode VECTORS = Api.JSON.readTree(Path.of("..", "docs", "artifact-vectors.json"));
 
     static Stream<JsonNode> signed() {
-        return VECTORS.get("signatures").valueStream();
+        return Stream.concat(
+                VECTORS.get("signatures").valueStream(),
+                VECTORS.get("signaturesWithAttributes").valueStream());
     }
 
     static Stream<String> validNames() {
@@ -49,7 +51,7 @@ class ArtifactVectorsTest {
         String cluster = VECTORS.get("cluster").asString();
 
         byte[] versionPayload = SignedPayloads.ofVersion(cluster, id, version);
-        byte[] tagPayload = SignedPayloads.ofTagMove(cluster, id, version);
+        byte[] tagPayload = SignedPayloads.ofTagMove(cluster, id, version.tag(), version.tree());
 
         assertThat(versionPayload)
                 .asString(StandardCharsets.UTF_8)

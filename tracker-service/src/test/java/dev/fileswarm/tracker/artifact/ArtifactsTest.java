@@ -294,9 +294,8 @@ class ArtifactsTest {
         replaceAnn();
         for (TestVersion version : late) {
             VersionDocument document = document(version, member);
-            tracker().bean(ArtifactStore.class).insertIfAbsent(id(version));
             tracker().bean(VersionStore.class).insert(document);
-            tracker().bean(ArtifactStore.class).advanceTo(id(version), document);
+            tracker().bean(ArtifactStore.class).update(id(version), artifact -> artifact.withVersion(document));
         }
         api().get(model).isProblem(404, "artifact-not-found");
 

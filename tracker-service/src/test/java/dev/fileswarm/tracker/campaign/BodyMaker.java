@@ -31,6 +31,7 @@ final class BodyMaker {
             if (operation.id().equals("publishVersion"))
                 return TestVersion.of(caller, World.ARTIFACT, 1 + random.nextInt(1_000))
                         .request();
+            if (operation.id().equals("moveTag")) return signedMove(caller);
         }
         return value(schema, "");
     }
@@ -39,6 +40,13 @@ final class BodyMaker {
         return purpose.equals("register")
                 ? caller.registration(caller.challenge("register"), 42_000, 0)
                 : caller.signIn("sign-in", caller.challenge("sign-in"), 42_000, 0);
+    }
+
+    /** A move needs a version whose tree is known, so this tries to publish one first. */
+    private Map<String, Object> signedMove(TestPeer caller) {
+        TestVersion version = TestVersion.of(caller, World.ARTIFACT, 1 + random.nextInt(1_000));
+        version.publish();
+        return version.moveRequest("latest", version.counter() + 1, Map.of());
     }
 
     private Object value(JsonNode unresolved, String field) {

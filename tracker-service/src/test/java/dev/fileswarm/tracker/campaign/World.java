@@ -72,10 +72,16 @@ final class World {
     }
 
     private TestPeer register() {
-        TestPeer peer = TestPeer.registered(tracker.api(), "Peer-" + made.getAndIncrement());
-        synchronized (this) {
-            names.add(peer.name());
-        }
+        return named(registerUnnamed());
+    }
+
+    /** No request names this peer yet, so none can ban it while it is being set up. */
+    private TestPeer registerUnnamed() {
+        return TestPeer.registered(tracker.api(), "Peer-" + made.getAndIncrement());
+    }
+
+    private synchronized TestPeer named(TestPeer peer) {
+        names.add(peer.name());
         return peer;
     }
 
@@ -97,16 +103,18 @@ final class World {
 
     /** A peer that offers something. */
     private TestPeer provided() {
-        TestPeer peer = register();
+        TestPeer peer = registerUnnamed();
         List<Map<String, Object>> offers = IntStream.range(0, contents.size())
                 .mapToObj(i -> Api.body("content", contents.get(i), "name", "File " + i + ".iso"))
                 .toList();
         peer.api().post("/api/v1/offers", Api.body("offers", offers)).is(200);
         TestVersion.of(peer, ARTIFACT, 1).publish().is(201);
+        // So that the first has no tag, and can be removed.
+        TestVersion.of(peer, ARTIFACT, 2).publish().is(201);
         // So that there are blocks to lift.
         TestPeer first = firstPeer();
         if (first != null) peer.api().put("/api/v1/blocks/" + first.name());
-        return peer;
+        return named(peer);
     }
 
     private synchronized TestPeer firstPeer() {

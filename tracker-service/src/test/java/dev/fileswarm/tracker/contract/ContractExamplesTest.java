@@ -58,6 +58,10 @@ class ContractExamplesTest {
             new Step("listVersions", "stranger", 200),
             new Step("getVersion", "stranger", 200),
             new Step("getTag", "stranger", 200),
+            new Step("listTags", "stranger", 200),
+            new Step("moveTag", "ann", 403),
+            new Step("removeTag", "ann", 204),
+            new Step("removeVersion", "ann", 204),
             new Step("removeArtifact", "operator", 204),
             new Step("sendMessage", "ben", 201, 201),
             new Step("broadcast", "ben", 201),
@@ -90,6 +94,7 @@ class ContractExamplesTest {
         callers.put("stranger", api);
         TestPeer ann = TestPeer.registered(api, "ann");
         TestVersion.of(ann, "hello", 1).publish().is(201);
+        TestVersion.of(ann, "hello", 2).publish().is(201);
         callers.put("ann", ann.api());
         callers.put("cid", TestPeer.registered(api, "cid").api());
         callers.put("operator", api.as(tracker.operatorToken()));

@@ -45,7 +45,9 @@ class QueriesTest {
 
     /** The embedded store has indexes of texts alone, and looks through all for what comes behind a page. */
     void judge(Set<String> withoutIndex) {
-        assertThat(withoutIndex).allMatch(shape -> !shape.contains("text") || shape.contains("_id: {$gt: text}"));
+        assertThat(withoutIndex)
+                .map(shape -> shape.replace("{$ne: text}", "{$ne}"))
+                .allMatch(shape -> !shape.contains("text") || shape.contains("_id: {$gt: text}"));
     }
 
     /** An engine may find an index not worth its while in a small collection. */
@@ -135,6 +137,11 @@ class QueriesTest {
         TestVersion second = TestVersion.of(peer, "big model", 2);
         second.publish().is(201);
         second.publish().is(200);
+        second.moveTag("stable", 3).is(200);
+        peer.api().delete(second.path() + "/tags/latest").is(204);
+        peer.api().get(second.path() + "/tags").is(200);
+        TestVersion.of(peer, "big model", 4).publish().is(201);
+        peer.api().delete(second.path() + "/versions/4?untag=true").is(204);
         TestVersion removed = TestVersion.of(peer, "removed", 1);
         removed.publish().is(201);
         peer.api().delete(removed.path()).is(204);

@@ -1,0 +1,29 @@
+package dev.fileswarm.tracker.artifact;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A signed move of a tag to a version that exists. */
+record MoveTagRequest(
+        @NotNull @Min(1) @Max(PublishRequest.MAX_INTEGER) @Schema(description = "The version's number.")
+        Long number,
+
+        @NotNull @Min(1) @Max(PublishRequest.MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
+        Long counter,
+
+        @Schema(description = "Optional signed fields: " + Attributes.RULE + ".") @Nullable
+        Map<String, String> attributes,
+
+        @NotNull @Pattern(regexp = PublishRequest.SIGNATURE, message = PublishRequest.SIGNATURE_RULE)
+        String signature) {
+
+    TagMove toMove(String tag) {
+        TagMove.requireValidName(tag);
+        return new TagMove(tag, number, counter, Attributes.requireValid("attributes", attributes), signature);
+    }
+}
