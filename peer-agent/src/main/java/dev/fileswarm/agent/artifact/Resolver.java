@@ -12,14 +12,19 @@ import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads versions and tags from the tracker and accepts only what the owner has signed. Thread-safe. */
 final class Resolver {
     private static final int MAX_OWNERS_SHOWN = 10;
+    private static final Set<String> GONE =
+            Set.of(ProblemCode.ARTIFACT_NOT_FOUND, ProblemCode.VERSION_NOT_FOUND, ProblemCode.TAG_NOT_FOUND);
     private static final String ASK_OPERATOR = "the tracker's data is damaged or was tampered with; tell its operator";
 
     private final ArtifactClient tracker;
@@ -36,19 +41,58 @@ final class Resolver {
 
     SignedVersion resolve(Reference reference) throws AgentException, IOException {
         PeerName owner = ownerOf(reference);
-        return switch (reference.selector()) {
-            case Reference.Tag tag -> resolveTag(owner, reference.name(), tag);
-            case Reference.Version version -> resolveNumber(owner, reference.name(), version);
-        };
+        ArtifactName name = reference.name();
+        // Read before the request: a concurrent call may record a newer move while this answer is in flight.
+        Optional<VersionHistory.Entry> known = known(owner, name, reference.selector());
+        try {
+            return switch (reference.selector()) {
+                case Reference.Tag tag -> resolveTag(owner, name, tag, known);
+                case Reference.Version version -> resolveNumber(owner, name, version);
+            };
+        } catch (TrackerProblemException e) {
+            if (known.isPresent() && GONE.contains(e.code())) {
+                keys.pinned(owner)
+                        .ifPresent(key -> history.recordRemoval(owner, key, name, reference.selector(), known.get()));
+            }
+            throw e;
+        }
     }
 
-    /** The last verified answer for the reference, without asking the tracker. */
+    /** The last verified answer for the reference, unless it is known to be removed. Does not ask the tracker. */
     Optional<ArtifactVersion> cached(Reference reference) throws AgentException, IOException {
         List<PeerName> owners =
                 reference.owner() == null ? history.ownersOf(reference.name()) : List.of(reference.owner());
         if (owners.isEmpty()) return Optional.empty();
-        return known(onlyOwner(reference, owners), reference.name(), reference.selector())
+        PeerName owner = onlyOwner(reference, owners);
+        Optional<VersionHistory.Entry> entry =
+                known(owner, reference.name(), reference.selector()).filter(known -> !known.removed());
+        if (entry.isEmpty()) return Optional.empty();
+        return known(
+                        owner,
+                        reference.name(),
+                        new Reference.Version(entry.get().version().number()))
+                .filter(known -> !known.removed())
                 .map(VersionHistory.Entry::version);
+    }
+
+    /** The artifact's verified tags. Leaves out those that {@link #resolve} would refuse as replayed. */
+    List<SignedTag> tags(Reference reference) throws AgentException, IOException {
+        PeerName owner = ownerOf(reference);
+        List<SignedTag> tags = new ArrayList<>();
+        for (SignedTag tag : tracker.tags(owner, reference.name())) {
+            Reference expected = new Reference(
+                    owner, reference.name(), new Reference.Version(tag.version().number()));
+            verify(
+                    expected,
+                    tag.version(),
+                    signatures.isValid(tag, tag.version().ownerKey()));
+            if (known(owner, reference.name(), new Reference.Tag(tag.name()))
+                    .filter(known -> known.supersedes(tag.counter()))
+                    .isEmpty()) {
+                tags.add(tag);
+            }
+        }
+        return tags;
     }
 
     List<SignedVersion> versions(Reference reference, int limit) throws AgentException, IOException {
@@ -62,25 +106,14 @@ final class Resolver {
         return versions;
     }
 
-    private SignedVersion resolveTag(PeerName owner, ArtifactName name, Reference.Tag wanted)
+    private SignedVersion resolveTag(
+            PeerName owner, ArtifactName name, Reference.Tag wanted, Optional<VersionHistory.Entry> known)
             throws AgentException, IOException {
-        // Read before the request: a concurrent call may record a newer move while this answer is in flight.
-        Optional<VersionHistory.Entry> known = known(owner, name, wanted);
         SignedTag tag = tracker.tag(owner, name, wanted);
         Reference reference = new Reference(owner, name, wanted);
         if (!tag.name().equals(wanted.name())) throw wrongAnswer(reference);
         verify(reference, tag.version(), signatures.isValid(tag, tag.version().ownerKey()));
-        if (known.isPresent() && tag.counter() < known.get().counter()) {
-            throw new AgentException(
-                    AgentException.Kind.INTEGRITY,
-                    "tag-replayed",
-                    "the tracker says that " + reference + " is v"
-                            + tag.version().number() + ", but this machine has seen a later move to v"
-                            + known.get().version().number(),
-                    "the tracker may have been restored from a backup; ask " + owner
-                            + " to push again, or name a version: "
-                            + ArtifactVersion.of(tag.version()).reference());
-        }
+        if (known.isPresent() && known.get().supersedes(tag.counter())) throw replayed(reference, tag, known.get());
         history.record(tag);
         return tag.version();
     }
@@ -153,6 +186,21 @@ final class Resolver {
                 owners.stream()
                         .map(owner -> owner + "/" + reference)
                         .collect(Collectors.joining(", ", "name the owner: ", "")));
+    }
+
+    private static AgentException replayed(Reference reference, SignedTag tag, VersionHistory.Entry known) {
+        ArtifactVersion offered = ArtifactVersion.of(tag.version());
+        String seen = known.removed()
+                ? "that tag removed"
+                : "a later move to v" + known.version().number();
+        String remedy = known.removed() ? " to remove the tag and set it again" : " to push or tag again";
+        return new AgentException(
+                AgentException.Kind.INTEGRITY,
+                "tag-replayed",
+                "the tracker says that " + reference + " is v" + offered.number() + ", but this machine has seen "
+                        + seen,
+                "the tracker may have been restored from a backup; ask " + offered.owner() + remedy
+                        + ", or name a version: " + offered.reference());
     }
 
     private static AgentException wrongAnswer(Reference asked) {

@@ -8,8 +8,11 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -21,12 +24,28 @@ import tools.jackson.databind.json.JsonMapper;
 final class VersionHistory {
     private static final String PREFIX = "artifact/";
     private static final String SIGNED_COUNTER_PREFIX = "artifact-counter/";
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
 
     private final Catalogue catalogue;
 
-    /** @param counter the tag's counter; 0 in the entry of a version number */
-    record Entry(ArtifactVersion version, long counter) {}
+    /**
+     * What a version number or a tag last resolved to. An entry outlives a removal, so that replays are still detected.
+     *
+     * @param counter the tag's counter; 0 in the entry of a version number
+     * @param removed whether the version or tag has since been seen to be gone
+     */
+    record Entry(ArtifactVersion version, long counter, boolean removed) {
+        /** Whether a tag move with this counter is outdated by what this entry records. */
+        boolean supersedes(long otherCounter) {
+            return otherCounter < counter || (removed && otherCounter == counter);
+        }
+
+        private String toRemovedJson() {
+            return JSON.writeValueAsString(new Entry(version, counter, true));
+        }
+    }
 
     VersionHistory(Catalogue catalogue) {
         this.catalogue = catalogue;
@@ -47,7 +66,7 @@ final class VersionHistory {
 
     synchronized void record(SignedVersion version) {
         String path = path(version, new Reference.Version(version.number()));
-        if (read(path).isEmpty()) catalogue.value(path, entry(version, 0));
+        if (read(path).filter(known -> !known.removed()).isEmpty()) catalogue.value(path, entry(version, 0));
     }
 
     /** Records a tag move and its version, unless a later move is on record. */
@@ -57,6 +76,29 @@ final class VersionHistory {
         if (read(path).filter(known -> known.counter() >= tag.counter()).isEmpty()) {
             catalogue.value(path, entry(tag.version(), tag.counter()));
         }
+    }
+
+    /** Records that a version or tag is gone, unless a move after {@code lastSeen} has been recorded meanwhile. */
+    synchronized void recordRemoval(
+            PeerName owner, PeerKey key, ArtifactName name, Reference.Selector selector, Entry lastSeen) {
+        String path = path(owner, key, name, selector);
+        if (!lastSeen.removed() && read(path).equals(Optional.of(lastSeen)))
+            catalogue.value(path, lastSeen.toRemovedJson());
+    }
+
+    /** Records that an artifact is gone with all its versions and tags. */
+    synchronized void recordRemoval(PeerName owner, PeerKey key, ArtifactName name) {
+        Map<String, String> entries = new HashMap<>(catalogue.values(prefix(owner, key, name)));
+        entries.replaceAll((_, json) -> parse(json).toRemovedJson());
+        catalogue.change(entries, List.of());
+    }
+
+    /** The highest version number on record, removed versions included; 0 for none. */
+    long highestNumber(PeerName owner, PeerKey key, ArtifactName name) {
+        return catalogue.values(prefix(owner, key, name)).values().stream()
+                .mapToLong(json -> parse(json).version().number())
+                .max()
+                .orElse(0);
     }
 
     /**
@@ -72,11 +114,15 @@ final class VersionHistory {
     }
 
     private Optional<Entry> read(String path) {
-        return catalogue.value(path).map(json -> JSON.readValue(json, Entry.class));
+        return catalogue.value(path).map(VersionHistory::parse);
+    }
+
+    private static Entry parse(String json) {
+        return JSON.readValue(json, Entry.class);
     }
 
     private static String entry(SignedVersion version, long counter) {
-        return JSON.writeValueAsString(new Entry(ArtifactVersion.of(version).withoutCopyCount(), counter));
+        return JSON.writeValueAsString(new Entry(ArtifactVersion.of(version).withoutCopyCount(), counter, false));
     }
 
     private static String path(SignedVersion version, Reference.Selector selector) {
@@ -84,6 +130,10 @@ final class VersionHistory {
     }
 
     private static String path(PeerName owner, PeerKey key, ArtifactName name, Reference.Selector selector) {
-        return PREFIX + name + "/" + owner.lowerCase() + "/" + key + "/" + selector;
+        return prefix(owner, key, name) + selector;
+    }
+
+    private static String prefix(PeerName owner, PeerKey key, ArtifactName name) {
+        return PREFIX + name + "/" + owner.lowerCase() + "/" + key + "/";
     }
 }

@@ -36,6 +36,7 @@ import dev.fileswarm.agent.cli.command.people.MessageCommand;
 import dev.fileswarm.agent.cli.command.people.PrivateCommand;
 import dev.fileswarm.agent.cli.command.people.UnblockCommand;
 import dev.fileswarm.agent.cli.command.people.WhoCommand;
+import dev.fileswarm.agent.cli.command.search.DiffCommand;
 import dev.fileswarm.agent.cli.command.search.ListCommand;
 import dev.fileswarm.agent.cli.command.search.LsCommand;
 import dev.fileswarm.agent.cli.command.search.SearchChunkCommand;
@@ -45,6 +46,9 @@ import dev.fileswarm.agent.cli.command.search.VersionsCommand;
 import dev.fileswarm.agent.cli.command.share.IdCommand;
 import dev.fileswarm.agent.cli.command.share.OfferCommand;
 import dev.fileswarm.agent.cli.command.share.PushCommand;
+import dev.fileswarm.agent.cli.command.share.RmCommand;
+import dev.fileswarm.agent.cli.command.share.TagCommand;
+import dev.fileswarm.agent.cli.command.share.UntagCommand;
 import dev.fileswarm.agent.cli.command.share.VerifyCommand;
 import dev.fileswarm.agent.cli.command.share.WithdrawCommand;
 import dev.fileswarm.agent.cli.command.shell.ShellCommand;
@@ -73,6 +77,7 @@ final class Commands {
             CompletionCommand.class,
             DemoCommand.class,
             DeregisterCommand.class,
+            DiffCommand.class,
             DoctorCommand.class,
             DownloadsCommand.class,
             FingerprintCommand.class,
@@ -95,6 +100,7 @@ final class Commands {
             PushCommand.class,
             RegisterCommand.class,
             ResumeCommand.class,
+            RmCommand.class,
             SearchCommand.class,
             SearchChunkCommand.class,
             SearchFileCommand.class,
@@ -103,7 +109,9 @@ final class Commands {
             ShellCommand.class,
             StatusCommand.class,
             StopCommand.class,
+            TagCommand.class,
             UnblockCommand.class,
+            UntagCommand.class,
             UpdateCommand.class,
             VerifyCommand.class,
             VersionsCommand.class,

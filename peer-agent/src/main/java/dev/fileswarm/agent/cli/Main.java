@@ -6,7 +6,7 @@ import dev.fileswarm.agent.cli.command.help.HelpJson;
 import dev.fileswarm.agent.cli.failure.ErrorPrinter;
 import dev.fileswarm.agent.cli.output.JsonLine;
 import dev.fileswarm.agent.cli.output.LogLines;
-import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Farewell;
@@ -22,7 +22,6 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Option;
-import dev.fileswarm.agent.cli.output.Screen;
 
 /** The command line's entry. */
 @CommandLine.Command(
@@ -92,8 +91,8 @@ public final class Main extends GlobalOptions implements Runnable {
                 .registerConverter(Long.class, Arguments::longNumber)
                 .setOut(new java.io.PrintWriter(surroundings.out(), true))
                 .setErr(new java.io.PrintWriter(surroundings.err(), true))
-                .setColorScheme(
-                        CommandLine.Help.defaultColorScheme(Screen.ofOut(surroundings).hasColour() ? Ansi.ON : Ansi.OFF))
+                .setColorScheme(CommandLine.Help.defaultColorScheme(
+                        Screen.ofOut(surroundings).hasColour() ? Ansi.ON : Ansi.OFF))
                 .setAbbreviatedOptionsAllowed(false)
                 .setExpandAtFiles(false) // names and texts may begin with @
                 .setUsageHelpWidth(100)

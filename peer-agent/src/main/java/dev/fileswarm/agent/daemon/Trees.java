@@ -5,6 +5,7 @@ import dev.fileswarm.agent.download.targets.TreeIndexes;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -12,6 +13,7 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.tree.share.TreePublisher;
 import java.io.IOException;
@@ -39,9 +41,38 @@ record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes) 
     }
 
     @Override
+    public List<ArtifactTag> tags(String reference) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.tags(parse(reference)));
+    }
+
+    @Override
+    public TagChange tag(String reference, String tag) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.tag(parse(reference), parseTag(tag)));
+    }
+
+    @Override
+    public ArtifactVersion untag(String artifact, String tag) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.untag(parse(artifact), parseTag(tag)));
+    }
+
+    @Override
+    public String remove(String reference, boolean untag) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> publisher.remove(parse(reference), untag));
+    }
+
+    @Override
     public String index(FetchRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> indexes.fetch(request, listener).toString());
+    }
+
+    private static Reference.Tag parseTag(String tag) throws AgentException {
+        try {
+            return new Reference.Tag(tag);
+        } catch (IllegalArgumentException e) {
+            throw new AgentException(
+                    ErrorCode.BAD_REFERENCE, String.valueOf(e.getMessage()), "use a tag such as stable or 1.4.2");
+        }
     }
 
     private static Reference parse(String reference) throws AgentException {
@@ -51,7 +82,7 @@ record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes) 
             throw new AgentException(
                     ErrorCode.BAD_REFERENCE,
                     String.valueOf(e.getMessage()),
-                    "write [OWNER/]NAME[:VERSION], such as anna/model:v7");
+                    "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
         }
     }
 }

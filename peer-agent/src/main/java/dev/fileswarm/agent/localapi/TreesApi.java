@@ -3,11 +3,13 @@ package dev.fileswarm.agent.localapi;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
 import java.io.IOException;
 import java.util.List;
@@ -24,6 +26,14 @@ final class TreesApi implements TreesService {
             Endpoint.post("trees/resolve", String.class).returning(ResolvedVersion.class);
     private static final Endpoint<VersionsQuery, List<ArtifactVersion>> VERSIONS =
             Endpoint.post("trees/versions", VersionsQuery.class).returningList(ArtifactVersion.class);
+    private static final Endpoint<String, List<ArtifactTag>> TAGS =
+            Endpoint.post("trees/tags", String.class).returningList(ArtifactTag.class);
+    private static final Endpoint<Tagging, TagChange> TAG =
+            Endpoint.post("trees/tag", Tagging.class).returning(TagChange.class);
+    private static final Endpoint<Tagging, ArtifactVersion> UNTAG =
+            Endpoint.post("trees/untag", Tagging.class).returning(ArtifactVersion.class);
+    private static final Endpoint<Removal, String> REMOVE =
+            Endpoint.post("trees/remove", Removal.class).returning(String.class);
     private static final Endpoint.Streaming<FetchRequest, AgentEvent, String> INDEX = Endpoint.post(
                     "trees/index", FetchRequest.class)
             .returning(String.class)
@@ -33,6 +43,19 @@ final class TreesApi implements TreesService {
         VersionsQuery {
             if (reference == null || limit < 1)
                 throw new IllegalArgumentException("a reference and a positive limit are needed");
+        }
+    }
+
+    record Tagging(String reference, String tag) {
+        Tagging {
+            if (reference == null || tag == null)
+                throw new IllegalArgumentException("a reference and a tag are needed");
+        }
+    }
+
+    record Removal(String reference, boolean untag) {
+        Removal {
+            if (reference == null) throw new IllegalArgumentException("a reference is needed");
         }
     }
 
@@ -46,6 +69,10 @@ final class TreesApi implements TreesService {
         routes.addStreaming(PUSH, (request, events, _) -> trees.push(request, events::accept));
         routes.add(RESOLVE, trees::resolve);
         routes.add(VERSIONS, query -> trees.versions(query.reference(), query.limit()));
+        routes.add(TAGS, trees::tags);
+        routes.add(TAG, tagging -> trees.tag(tagging.reference(), tagging.tag()));
+        routes.add(UNTAG, tagging -> trees.untag(tagging.reference(), tagging.tag()));
+        routes.add(REMOVE, removal -> trees.remove(removal.reference(), removal.untag()));
         routes.addStreaming(INDEX, (request, events, _) -> trees.index(request, events::accept));
     }
 
@@ -62,6 +89,26 @@ final class TreesApi implements TreesService {
     @Override
     public List<ArtifactVersion> versions(String reference, int limit) throws AgentException, IOException {
         return client.call(VERSIONS, new VersionsQuery(reference, limit));
+    }
+
+    @Override
+    public List<ArtifactTag> tags(String reference) throws AgentException, IOException {
+        return client.call(TAGS, reference);
+    }
+
+    @Override
+    public TagChange tag(String reference, String tag) throws AgentException, IOException {
+        return client.call(TAG, new Tagging(reference, tag));
+    }
+
+    @Override
+    public ArtifactVersion untag(String artifact, String tag) throws AgentException, IOException {
+        return client.call(UNTAG, new Tagging(artifact, tag));
+    }
+
+    @Override
+    public String remove(String reference, boolean untag) throws AgentException, IOException {
+        return client.call(REMOVE, new Removal(reference, untag));
     }
 
     @Override

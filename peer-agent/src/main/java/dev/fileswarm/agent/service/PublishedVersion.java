@@ -5,7 +5,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The result of publishing a tree.
  *
- * @param created false if {@code latest} already pointed to the same tree, so that no version was added
+ * @param created false if an existing version has the same tree, so that none was added
+ * @param moved false if the tag already pointed to the version
  */
 @NullMarked
-public record PublishedVersion(ArtifactVersion version, boolean created) {}
+public record PublishedVersion(ArtifactVersion version, boolean created, boolean moved) {}

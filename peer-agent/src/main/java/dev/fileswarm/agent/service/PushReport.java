@@ -6,10 +6,16 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The result of a push.
  *
- * @param created false if the latest version already had this tree
+ * @param created false if an existing version has this tree
+ * @param moved false if the tag already pointed to the version
  * @param bytesRead how much was hashed, as opposed to known from the previous push
  * @param servedFrom the pushed path, or the snapshot of it
  */
 @NullMarked
 public record PushReport(
-        ArtifactVersion version, boolean created, long bytesRead, ScanSummary summary, String servedFrom) {}
+        ArtifactVersion version,
+        boolean created,
+        boolean moved,
+        long bytesRead,
+        ScanSummary summary,
+        String servedFrom) {}

@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
  * A folder or a file to publish as the next version of an artifact.
  *
  * @param path absolute
+ * @param name {@code NAME[:TAG]}, as {@link PushTarget} parses it
  * @param exclude gitignore-style patterns of the paths to leave out
  * @param snapshot whether to serve a copy in the home instead of the path itself
  * @param rehash whether to read files even though they look unchanged

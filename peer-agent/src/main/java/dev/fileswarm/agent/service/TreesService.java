@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /** Publishes and looks up artifacts. They are downloaded like files, by a {@link FetchRequest} with a tree. Thread-safe. */
 @NullMarked
 public interface TreesService {
-    /** Scans the path, publishes it unless the latest version is equal, and serves it from now on. */
+    /** Scans the path, publishes it unless it is unchanged, and serves it from now on. */
     PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
@@ -17,6 +17,23 @@ public interface TreesService {
     /** Returns the verified versions of an artifact, newest first. */
     List<ArtifactVersion> versions(String reference, int limit)
             throws AgentException, IOException, InterruptedException;
+
+    /** Returns the verified tags of an artifact, by name. */
+    List<ArtifactTag> tags(String reference) throws AgentException, IOException, InterruptedException;
+
+    /** Points a tag at the version that a reference to one of this peer's artifacts names. */
+    TagChange tag(String reference, String tag) throws AgentException, IOException, InterruptedException;
+
+    /** Removes a tag from one of this peer's artifacts, and returns the version that it pointed to. */
+    ArtifactVersion untag(String artifact, String tag) throws AgentException, IOException, InterruptedException;
+
+    /**
+     * Removes one of this peer's versions, or a whole artifact if the reference has no version number, and stops serving it.
+     *
+     * @param untag whether to remove a version's tags with it, rather than refuse a tagged version
+     * @return the reference with its owner
+     */
+    String remove(String reference, boolean untag) throws AgentException, IOException, InterruptedException;
 
     /** Fetches and validates the index of the request's tree, and returns its path on this machine. */
     String index(FetchRequest request, AgentListener listener) throws AgentException, IOException, InterruptedException;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.shell;
 
+import dev.fileswarm.agent.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import dev.fileswarm.agent.text.Printable;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads lines and has them run, until the input ends or somebody says so. No line ends it by accident. */
 public final class Shell {
@@ -73,7 +73,8 @@ public final class Shell {
     private Typed nextPasted() {
         String text = pasted;
         pasted = "";
-        console.err().println(prompt() + Printable.excerpt(text.lines().findFirst().orElse("")));
+        console.err()
+                .println(prompt() + Printable.excerpt(text.lines().findFirst().orElse("")));
         return new Typed.Line(text);
     }
 
@@ -105,8 +106,7 @@ public final class Shell {
         String word = lower(line.word(0));
         String unclosed = line.unclosed();
         if (!unclosed.isEmpty() && isOneCommand(line)) {
-            refuse("unclosed quote: " + Printable.excerpt(unclosed)
-                    + "; close it, or escape it with a backslash");
+            refuse("unclosed quote: " + Printable.excerpt(unclosed) + "; close it, or escape it with a backslash");
             return;
         }
         switch (OldWords.meaningOf(line)) {
@@ -114,8 +114,7 @@ public final class Shell {
             case OldWords.Explained explained -> refuse(explained.why());
             case null -> {
                 if (OUTSIDE.contains(word))
-                    refuse("\"" + word + "\" cannot run inside the shell; in another terminal, run: fileswarm "
-                            + word);
+                    refuse("\"" + word + "\" cannot run inside the shell; in another terminal, run: fileswarm " + word);
                 else if (host.commands().contains(word) || word.startsWith("-")) run(TextLines.arguments(line));
                 else unknown(line);
             }
@@ -164,24 +163,29 @@ public final class Shell {
 
     /** An unknown command is a typo, or a message whose command was left out. */
     private void unknown(ShellLine line) {
-        String nearest = host.nearest(line.word(0)).map(near -> "; did you mean \"" + near + "\"?").orElse("");
+        String nearest = host.nearest(line.word(0))
+                .map(near -> "; did you mean \"" + near + "\"?")
+                .orElse("");
         String what = "unknown command \"" + Printable.excerpt(line.word(0)) + "\"" + nearest;
         if (!host.isSignedIn() || !console.isTerminal()) { // what a script mistypes is no message
             refuse(what);
             return;
         }
         say(what);
-        askHowToSend().ifPresentOrElse(
-                command -> run(TextLines.arguments(ShellLine.of(command + " " + line.rest(0)))),
-                () -> say("nothing sent"));
+        askHowToSend()
+                .ifPresentOrElse(
+                        command -> run(TextLines.arguments(ShellLine.of(command + " " + line.rest(0)))),
+                        () -> say("nothing sent"));
     }
 
     /** The command that sends the line as a message. Pressing Enter at every question sends nothing. */
     private Optional<String> askHowToSend() {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
-            String name = console.answer("Send it as a message? Peer name, or Enter for everyone: ").orElse(null);
+            String name = console.answer("Send it as a message? Peer name, or Enter for everyone: ")
+                    .orElse(null);
             if (name == null) break;
-            if (name.isEmpty()) return confirms("Send it to everyone online?") ? Optional.of("broadcast") : Optional.empty();
+            if (name.isEmpty())
+                return confirms("Send it to everyone online?") ? Optional.of("broadcast") : Optional.empty();
             if (REFUSALS.contains(lower(name))) break;
             if (isName(name)) return Optional.of("message " + name);
             say("invalid peer name \"" + Printable.excerpt(name) + "\"");
@@ -190,7 +194,10 @@ public final class Shell {
     }
 
     private boolean confirms(String question) {
-        return console.answer(question + " [y/N] ").map(Shell::lower).filter(CONSENTS::contains).isPresent();
+        return console.answer(question + " [y/N] ")
+                .map(Shell::lower)
+                .filter(CONSENTS::contains)
+                .isPresent();
     }
 
     private static boolean isName(String text) {

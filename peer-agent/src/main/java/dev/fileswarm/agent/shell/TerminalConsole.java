@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.shell;
 
+import dev.fileswarm.agent.text.Printable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.AttributedString;
 import org.jline.utils.Status;
-import dev.fileswarm.agent.text.Printable;
 
 /** A person at a terminal: lines can be edited and completed, and come back from the history. */
 public final class TerminalConsole implements ShellConsole {

@@ -67,7 +67,9 @@ public final class TextWidth {
 
     /** Some terminals draw an emoji sequence as one glyph and others draw its parts. The larger width fits in both. */
     private static int ofGrapheme(String grapheme) {
-        int parts = grapheme.codePoints().map(point -> Math.max(0, WCWidth.wcwidth(point))).sum();
+        int parts = grapheme.codePoints()
+                .map(point -> Math.max(0, WCWidth.wcwidth(point)))
+                .sum();
         return Math.max(parts, WCWidth.wcwidthForGraphemeCluster(grapheme, 0));
     }
 }

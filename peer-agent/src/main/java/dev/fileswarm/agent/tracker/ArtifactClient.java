@@ -17,6 +17,7 @@ public final class ArtifactClient {
     private static final JavaType ARTIFACTS = Json.type(Page.class, Artifact.class);
     private static final JavaType SEQUENCE = Json.type(Sequence.class);
     private static final JavaType TAG = Json.type(SignedTag.class);
+    private static final JavaType TAGS = Json.type(Page.class, SignedTag.class);
     private static final JavaType VERSION = Json.type(SignedVersion.class);
     private static final JavaType VERSIONS = Json.type(Page.class, SignedVersion.class);
 
@@ -26,9 +27,13 @@ public final class ArtifactClient {
      * An entry of the artifact list.
      *
      * @param latest null if the artifact has no {@code latest} tag
+     * @param newest the newest version if there is no {@code latest}; otherwise null
      */
     public record Artifact(
-            PeerName owner, ArtifactName name, @Nullable SignedTag latest) {
+            PeerName owner,
+            ArtifactName name,
+            @Nullable SignedTag latest,
+            @Nullable SignedVersion newest) {
         public Artifact {
             Required.field("owner", owner);
             Required.field("name", name);
@@ -61,6 +66,8 @@ public final class ArtifactClient {
 
     private record TagBody(String name, long counter, String signature) {}
 
+    private record MoveBody(long number, long counter, String signature) {}
+
     ArtifactClient(TrackerClient tracker) {
         this.tracker = tracker;
     }
@@ -82,17 +89,25 @@ public final class ArtifactClient {
         return tracker.get(query.with("after", after).with("limit", limit), ARTIFACTS);
     }
 
-    /** Lists the {@code latest} version of up to {@code limit} artifacts that match as in {@link #list}. */
+    /** Lists the {@code latest} or else the newest version of up to {@code limit} artifacts that match as in {@link #list}. */
     public List<SignedVersion> latest(@Nullable String words, @Nullable PeerName owner, int limit)
             throws TrackerException {
         return Page.atMost(limit, after -> list(words, owner, null, after, Math.min(limit, Page.MAX_LIMIT))).stream()
-                .flatMap(artifact -> Stream.ofNullable(artifact.latest()))
-                .map(SignedTag::version)
+                .flatMap(artifact -> Stream.ofNullable(
+                        artifact.latest() == null
+                                ? artifact.newest()
+                                : artifact.latest().version()))
                 .toList();
     }
 
     public SignedTag tag(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        return tracker.get(new Query(path(owner, name) + "/tags/" + Query.segment(tag)), TAG);
+        return tracker.get(tagPath(owner, name, tag.name()), TAG);
+    }
+
+    /** Lists all tags, by name. */
+    public List<SignedTag> tags(PeerName owner, ArtifactName name) throws TrackerException {
+        return Page.all(after -> tracker.get(
+                new Query(path(owner, name) + "/tags").with("after", after).with("limit", Page.MAX_LIMIT), TAGS));
     }
 
     public SignedVersion version(PeerName owner, ArtifactName name, long number) throws TrackerException {
@@ -128,6 +143,34 @@ public final class ArtifactClient {
                 version.signature(),
                 new TagBody(tag.name(), tag.counter(), tag.signature()));
         tracker.post(path(version.owner(), version.name()) + "/versions", body, VERSION);
+    }
+
+    /** Moves a tag to a stored version. Fails with {@link ProblemCode#VERSION_CONFLICT} if the counter has been used. */
+    public void moveTag(SignedTag tag) throws TrackerException {
+        SignedVersion version = tag.version();
+        tracker.send(
+                "PUT",
+                tagPath(version.owner(), version.name(), tag.name()),
+                new MoveBody(version.number(), tag.counter(), tag.signature()));
+    }
+
+    public void removeTag(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
+        tracker.delete(tagPath(owner, name, tag.name()), ProblemCode.TAG_NOT_FOUND);
+    }
+
+    /** Removes a version. Without {@code untag}, fails with {@link ProblemCode#VERSION_TAGGED} if a tag points to it. */
+    public void removeVersion(PeerName owner, ArtifactName name, long number, boolean untag) throws TrackerException {
+        tracker.delete(
+                new Query(path(owner, name) + "/versions/" + number).with("untag", untag),
+                ProblemCode.VERSION_NOT_FOUND);
+    }
+
+    public void remove(PeerName owner, ArtifactName name) throws TrackerException {
+        tracker.delete(new Query(path(owner, name)), ProblemCode.ARTIFACT_NOT_FOUND);
+    }
+
+    private static Query tagPath(PeerName owner, ArtifactName name, String tag) {
+        return new Query(path(owner, name) + "/tags/" + Query.segment(tag));
     }
 
     private static String path(PeerName owner, ArtifactName name) {

@@ -34,6 +34,7 @@ public final class ProblemCode {
     public static final String VALIDATION_FAILED = "validation-failed";
     public static final String VERSION_CONFLICT = "version-conflict";
     public static final String VERSION_NOT_FOUND = "version-not-found";
+    public static final String VERSION_TAGGED = "version-tagged";
     public static final String YOURSELF = "yourself";
 
     private ProblemCode() {}

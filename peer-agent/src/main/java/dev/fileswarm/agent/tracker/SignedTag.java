@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.model.Reference;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,6 +15,7 @@ public record SignedTag(
         String name, long counter, Map<String, String> attributes, String signature, SignedVersion version) {
     public SignedTag {
         Required.field("name", name);
+        name = new Reference.Tag(name).name();
         Required.field("signature", signature);
         Required.field("version", version);
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);

@@ -3,15 +3,16 @@ package dev.fileswarm.agent.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentException.Kind;
+import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PublishedVersion;
+import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.ResolvedVersion;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.time.Clock;
@@ -53,7 +54,8 @@ import tools.jackson.databind.node.ObjectNode;
 class ArtifactsTest {
     private static final CallPolicy ONE_TRY =
             new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(20));
-    private static final ArtifactName MODEL = new ArtifactName("model");
+    private static final PushTarget MODEL = PushTarget.parse("model");
+    private static final Reference.Tag STABLE = new Reference.Tag("stable");
     private static final ContentId BODY = ContentId.parse("b".repeat(64) + "-16384");
 
     @TempDir
@@ -113,6 +115,84 @@ class ArtifactsTest {
         assertThat(again.created()).isFalse();
         assertThat(again.version().number()).isOne();
         assertThat(publish(anna, 1).version().number()).isEqualTo(3);
+    }
+
+    @Test
+    void aPushMovesOnlyItsTagAndReusesTheNewestOrATaggedVersion() throws Exception {
+        publish(anna, 1);
+        assertThat(publishAs("beta", 2).created()).isTrue();
+
+        PublishedVersion tagged = publishAs("stable", 1);
+        assertThat(tagged.created()).isFalse();
+        assertThat(tagged.moved()).isTrue();
+        assertThat(publishAs("stable", 1).moved()).isFalse();
+        anna.untag(reference("model"), new Reference.Tag("beta"));
+        publishAs("rc", 2);
+
+        assertThat(ben.tags(reference("model")))
+                .containsExactly(new ArtifactTag("latest", 1), new ArtifactTag("rc", 2), new ArtifactTag("stable", 1));
+    }
+
+    @Test
+    void aChangeMeansTheOwnArtifactAndNeverThatOfAnotherOwner() throws Exception {
+        publish(anna, 1);
+        publish(ben, 2);
+
+        assertThat(ben.tag(reference("model"), STABLE).version().reference()).isEqualTo("ben/model:v1");
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.tag(reference("anna/model"), STABLE));
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.untag(reference("anna/model"), STABLE));
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.remove(reference("anna/model"), true));
+    }
+
+    @Test
+    void aTagIsNeverSignedForAForgedVersion() throws Exception {
+        publish(anna, 1);
+        tracker.artifacts.tamperWithVersion("anna", "model", "tree", tree(2));
+
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> anna.tag(reference("model:v1"), STABLE));
+        assertThat(publishAs("stable", 2).created()).isTrue();
+    }
+
+    @Test
+    void aTagSeenRemovedIsRejectedUntilTheOwnerSetsItAgain() throws Exception {
+        publishAs("stable", 1);
+        resolve("anna/model:stable");
+        anna.untag(reference("model"), STABLE);
+        assertFails(Kind.NOT_FOUND, "tag-not-found", () -> resolve("anna/model:stable"));
+
+        tracker.artifacts.undoTagChange("anna", "model");
+
+        assertFails(Kind.INTEGRITY, "tag-replayed", () -> resolve("anna/model:stable"));
+        assertThat(ben.tags(reference("model"))).isEmpty();
+        assertThat(anna.tag(reference("model:v1"), STABLE).moved()).isTrue();
+        assertThat(resolve("anna/model:stable").version().number()).isOne();
+    }
+
+    @Test
+    void aRemovedNumberIsNotUsedAgainEvenIfTheTrackerForgetsIt() throws Exception {
+        publish(anna, 1);
+        publishAs("stable", 2);
+        anna.remove(reference("model:v2"), true);
+        tracker.artifacts.restore("anna", "model", 1);
+
+        assertThat(publish(anna, 3).version().number()).isEqualTo(3);
+    }
+
+    @Test
+    void whatWasSeenRemovedDoesNotResolveWhileTheTrackerIsUnreachable() throws Exception {
+        publishAs("stable", 1);
+        publish(anna, 2);
+        resolve("anna/model");
+        resolve("anna/model:stable");
+        anna.remove(reference("model"), false);
+        assertFails(Kind.NOT_FOUND, "artifact-not-found", () -> resolve("anna/model:v2"));
+        assertFails(Kind.NOT_FOUND, "artifact-not-found", () -> resolve("anna/model:stable"));
+
+        tracker.away(true);
+
+        assertFails(Kind.FAILED, "store-unavailable", () -> resolve("anna/model"));
+        assertFails(Kind.FAILED, "store-unavailable", () -> resolve("anna/model:stable"));
+        assertFails(Kind.FAILED, "store-unavailable", () -> anna.resolve(reference("anna/model:v1")));
     }
 
     @Test
@@ -182,6 +262,7 @@ class ArtifactsTest {
         assertFails(Kind.INTEGRITY, "bad-signature", () -> resolve("anna/model"));
         assertFails(Kind.INTEGRITY, "bad-signature", () -> resolve("anna/model:v1"));
         assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.versions(Reference.parse("anna/model"), 10));
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.tags(reference("anna/model")));
         assertThat(pinnedByBen()).isEmpty();
     }
 
@@ -233,7 +314,9 @@ class ArtifactsTest {
         resolve("anna/model");
         tracker.artifacts.restore("anna", "model", 1);
 
-        assertThat(publish(anna, 1).created()).isTrue();
+        assertThat(publish(anna, 1).moved()).isTrue();
+        assertThat(resolve("anna/model").version().number()).isOne();
+        publish(anna, 3);
         assertThat(resolve("anna/model").version().number()).isEqualTo(3);
     }
 
@@ -275,12 +358,22 @@ class ArtifactsTest {
     }
 
     @Test
-    void aRecordedVersionWithoutAttributesHasAnEmptyMap() throws Exception {
-        ObjectNode recorded = new JsonMapper().valueToTree(publish(anna, 1).version());
-        recorded.remove("attributes");
+    void aHistoryEntryWithoutTheOptionalFieldsIsRead() throws Exception {
+        publish(anna, 1);
+        resolve("anna/model");
+        closeAgents();
+        try (Catalogue catalogue = Catalogue.open(homes.resolve("ben"))) {
+            catalogue.values("artifact/").forEach((path, json) -> {
+                ObjectNode entry = (ObjectNode) new JsonMapper().readTree(json);
+                entry.remove("removed");
+                entry.withObject("/version").remove("attributes");
+                catalogue.value(path, entry.toString());
+            });
+        }
+        ben = agent("ben2", TestSigner.fresh(), "ben");
+        tracker.away(true);
 
-        assertThat(new JsonMapper().treeToValue(recorded, ArtifactVersion.class).attributes())
-                .isEmpty();
+        assertThat(resolve("anna/model").version().attributes()).isEmpty();
     }
 
     @Test
@@ -295,7 +388,7 @@ class ArtifactsTest {
     @Test
     void listsVersionsAndSearchesArtifacts() throws Exception {
         for (int seed = 1; seed <= 3; seed++) publish(anna, seed);
-        ben.publish(new ArtifactName("Game build+1"), tree(4), BODY, 9, 1, "", Map.of());
+        ben.publish(PushTarget.parse("Game build+1"), tree(4), BODY, 9, 1, "", Map.of());
 
         assertThat(ben.versions(Reference.parse("model"), 2))
                 .extracting(ArtifactVersion::number)
@@ -368,6 +461,14 @@ class ArtifactsTest {
 
     private static PublishedVersion publish(Artifacts owner, int seed) throws AgentException {
         return owner.publish(MODEL, tree(seed), BODY, 9, 1, "", Map.of());
+    }
+
+    private PublishedVersion publishAs(String tag, int seed) throws AgentException {
+        return anna.publish(PushTarget.parse("model:" + tag), tree(seed), BODY, 9, 1, "", Map.of());
+    }
+
+    private static Reference reference(String text) {
+        return Reference.parse(text);
     }
 
     private static String tree(int seed) {

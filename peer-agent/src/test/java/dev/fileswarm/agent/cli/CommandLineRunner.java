@@ -123,7 +123,9 @@ public final class CommandLineRunner {
                 userHome,
                 folder,
                 terminal,
-                terminal, () -> columns, PROGRAM);
+                terminal,
+                () -> columns,
+                PROGRAM);
     }
 
     /** What a command left behind. */

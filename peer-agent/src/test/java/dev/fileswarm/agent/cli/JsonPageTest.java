@@ -95,6 +95,12 @@ class JsonPageTest {
             check(anna, "ls", "model");
             check(anna, "verify", model.toString(), "model");
             check(anna, "get", "model", "--into", into.toString());
+            Files.writeString(model.resolve("weights"), "4 5 6");
+            check(anna, "push", model.toString(), "model:beta");
+            check(anna, "diff", "model", "model:beta");
+            check(anna, "tag", "model:beta", "latest");
+            check(anna, "untag", "model:beta");
+            check(anna, "rm", "model:v1");
             check(ben, "downloads");
             check(ben, "why", "a.bin");
             Thread other = Thread.ofVirtual().start(() -> ben.run("peer", "ben", "--json"));

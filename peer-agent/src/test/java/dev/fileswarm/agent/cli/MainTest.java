@@ -257,7 +257,12 @@ class MainTest {
     @Test
     void an_error_does_not_stand_behind_the_progress_that_was_drawn() {
         assertThat(fileswarm.run("id", "nothing").err()).startsWith("fileswarm: ");
-        assertThat(fileswarm.onTerminal().with("NO_COLOR", "1").run("id", "nothing").err()).contains("\r\u001b[Kfileswarm: ");
+        assertThat(fileswarm
+                        .onTerminal()
+                        .with("NO_COLOR", "1")
+                        .run("id", "nothing")
+                        .err())
+                .contains("\r\u001b[Kfileswarm: ");
     }
 
     @Test

@@ -2,12 +2,14 @@ package dev.fileswarm.agent.localapi;
 
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
 import java.util.List;
 
@@ -26,6 +28,26 @@ final class ScriptedTrees implements TreesService {
     @Override
     public List<ArtifactVersion> versions(String reference, int limit) {
         return List.of();
+    }
+
+    @Override
+    public List<ArtifactTag> tags(String reference) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public TagChange tag(String reference, String tag) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public ArtifactVersion untag(String artifact, String tag) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public String remove(String reference, boolean untag) throws AgentException {
+        throw notFound();
     }
 
     @Override

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.cli.output.JsonLine;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import dev.fileswarm.agent.cli.output.JsonLine;
 
 class PrintableTest {
     @Test

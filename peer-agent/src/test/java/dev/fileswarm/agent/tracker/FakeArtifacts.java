@@ -21,8 +21,30 @@ public final class FakeArtifacts {
 
     private static final class Artifact {
         final NavigableMap<Long, Map<String, Object>> versions = new TreeMap<>();
-        final NavigableMap<Long, Map<String, Object>> tagMoves = new TreeMap<>();
+
+        /** Every move and removal of a tag, oldest first. */
+        final List<Move> moves = new ArrayList<>();
+
+        long lastNumber;
+
+        /** The last move of each tag that exists, by name. */
+        Map<String, Move> tags() {
+            Map<String, Move> tags = new TreeMap<>();
+            moves.forEach(move -> tags.put(move.tag(), move));
+            tags.values().removeIf(move -> !versions.containsKey(move.number()));
+            return tags;
+        }
+
+        long lastCounter() {
+            return moves.stream()
+                    .mapToLong(move -> number(move.fields(), "counter"))
+                    .max()
+                    .orElse(0);
+        }
     }
+
+    /** A removal has the number 0. */
+    private record Move(String tag, long number, Map<String, Object> fields) {}
 
     FakeArtifacts(Function<String, FakeTracker.FakePeer> peers, ToIntFunction<List<String>> completeCopies) {
         this.peers = peers;
@@ -33,7 +55,13 @@ public final class FakeArtifacts {
     public synchronized void restore(String owner, String name, long number) {
         Artifact artifact = existing(owner, name);
         artifact.versions.tailMap(number, false).clear();
-        artifact.tagMoves.tailMap(number, false).clear();
+        artifact.moves.removeIf(move -> move.number() > number);
+        artifact.lastNumber = number;
+    }
+
+    /** Undoes the last move or removal of a tag. */
+    public synchronized void undoTagChange(String owner, String name) {
+        existing(owner, name).moves.removeLast();
     }
 
     /** Changes a field of the newest version. */
@@ -41,9 +69,9 @@ public final class FakeArtifacts {
         existing(owner, name).versions.lastEntry().getValue().put(field, value);
     }
 
-    /** Changes a field of the last move of {@code latest}. */
+    /** Changes a field of the last tag move. */
     public synchronized void tamperWithTag(String owner, String name, String field, Object value) {
-        existing(owner, name).tagMoves.lastEntry().getValue().put(field, value);
+        existing(owner, name).moves.getLast().fields().put(field, value);
     }
 
     synchronized Object get(HttpUrl url, List<String> path) {
@@ -52,8 +80,12 @@ public final class FakeArtifacts {
             return sequence(artifacts.get(key(path.get(1), path.get(2))));
         Artifact artifact = existing(path.get(1), path.get(2));
         if (path.get(3).equals("tags")) {
-            if (!path.get(4).equals("latest")) throw new FakeTracker.Refusal(404, "tag-not-found");
-            return latest(artifact);
+            if (path.size() == 5) return view(artifact, existingTag(artifact, path.get(4)));
+            return FakeTracker.page(
+                    url,
+                    artifact.tags().values().stream()
+                            .<Object>map(move -> view(artifact, move))
+                            .toList());
         }
         if (path.size() == 4) {
             return FakeTracker.page(
@@ -75,13 +107,38 @@ public final class FakeArtifacts {
         long number = ((Number) version.get("number")).longValue();
         Artifact artifact = artifacts.computeIfAbsent(key(owner.name, name), key -> new Artifact());
         if (version.equals(artifact.versions.get(number))) return view(version);
-        Map<String, Long> last = sequence(artifact);
-        if (number <= last.get("lastNumber") || counter(tag) <= last.get("lastCounter")) {
+        if (number <= artifact.lastNumber || number(tag, "counter") <= artifact.lastCounter()) {
             throw new FakeTracker.Refusal(409, "version-conflict");
         }
         artifact.versions.put(number, version);
-        artifact.tagMoves.put(number, tag);
+        artifact.lastNumber = number;
+        artifact.moves.add(new Move((String) tag.get("name"), number, tag));
         return view(version);
+    }
+
+    synchronized Object moveTag(FakeTracker.FakePeer owner, List<String> path, Map<String, Object> body) {
+        Artifact artifact = existing(owner.name, path.get(2));
+        if (number(body, "counter") <= artifact.lastCounter()) throw new FakeTracker.Refusal(409, "version-conflict");
+        Move move = new Move(path.get(4), number(body, "number"), new LinkedHashMap<>(body));
+        artifact.moves.add(move);
+        return view(artifact, move);
+    }
+
+    synchronized Object remove(FakeTracker.FakePeer owner, List<String> path, HttpUrl url) {
+        Artifact artifact = existing(owner.name, path.get(2));
+        if (path.size() == 3) {
+            artifact.versions.clear();
+        } else if (path.get(3).equals("tags")) {
+            artifact.moves.add(
+                    new Move(path.get(4), 0, existingTag(artifact, path.get(4)).fields()));
+        } else {
+            long number = Long.parseLong(path.get(4));
+            boolean isTagged = artifact.tags().values().stream().anyMatch(move -> move.number() == number);
+            if (isTagged && !"true".equals(url.queryParameter("untag")))
+                throw new FakeTracker.Refusal(409, "version-tagged");
+            if (artifact.versions.remove(number) == null) throw new FakeTracker.Refusal(404, "version-not-found");
+        }
+        return null;
     }
 
     private List<Object> list(HttpUrl url) {
@@ -96,17 +153,29 @@ public final class FakeArtifacts {
                     && FakeTracker.matches(name, url.queryParameter("q"))
                     && (wantedName == null || wantedName.equals(name))
                     && (wantedOwner == null || wantedOwner.equalsIgnoreCase(owner.name))) {
-                found.add(
-                        Map.of("owner", owner.name, "name", name, "online", owner.online, "latest", latest(artifact)));
+                Map<String, Object> entry =
+                        new LinkedHashMap<>(Map.of("owner", owner.name, "name", name, "online", owner.online));
+                Move latest = artifact.tags().get("latest");
+                if (latest == null)
+                    entry.put("newest", view(artifact.versions.lastEntry().getValue()));
+                else entry.put("latest", view(artifact, latest));
+                found.add(entry);
             }
         });
         return found;
     }
 
-    private Map<String, Object> latest(Artifact artifact) {
-        Map<String, Object> tag =
-                new LinkedHashMap<>(artifact.tagMoves.lastEntry().getValue());
-        tag.put("version", view(artifact.versions.lastEntry().getValue()));
+    private static Move existingTag(Artifact artifact, String tag) {
+        Move move = artifact.tags().get(tag);
+        if (move == null) throw new FakeTracker.Refusal(404, "tag-not-found");
+        return move;
+    }
+
+    private Map<String, Object> view(Artifact artifact, Move move) {
+        Map<String, Object> tag = new LinkedHashMap<>(move.fields());
+        tag.remove("number");
+        tag.put("name", move.tag());
+        tag.put("version", view(artifact.versions.get(move.number())));
         return tag;
     }
 
@@ -121,16 +190,12 @@ public final class FakeArtifacts {
     }
 
     private static Map<String, Long> sequence(Artifact artifact) {
-        if (artifact == null || artifact.versions.isEmpty()) return Map.of("lastNumber", 0L, "lastCounter", 0L);
-        return Map.of(
-                "lastNumber",
-                artifact.versions.lastKey(),
-                "lastCounter",
-                counter(artifact.tagMoves.lastEntry().getValue()));
+        if (artifact == null) return Map.of("lastNumber", 0L, "lastCounter", 0L);
+        return Map.of("lastNumber", artifact.lastNumber, "lastCounter", artifact.lastCounter());
     }
 
-    private static long counter(Map<String, Object> tag) {
-        return ((Number) tag.get("counter")).longValue();
+    private static long number(Map<String, Object> fields, String name) {
+        return ((Number) fields.get(name)).longValue();
     }
 
     private Artifact existing(String owner, String name) {

@@ -251,6 +251,8 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
             case "POST announcements" -> announce(signedIn(request), body);
             case "GET artifacts" -> artifacts.get(request.getUrl(), path);
             case "POST artifacts" -> artifacts.publish(own(request, path.get(1)), path.get(2), body);
+            case "PUT artifacts" -> artifacts.moveTag(own(request, path.get(1)), path, body);
+            case "DELETE artifacts" -> artifacts.remove(own(request, path.get(1)), path, request.getUrl());
             case "GET messages" -> page(request.getUrl(), people.inbox(signedIn(request).name));
             case "POST messages" ->
                 last.equals("acknowledgements")

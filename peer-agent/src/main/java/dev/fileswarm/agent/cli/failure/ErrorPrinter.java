@@ -4,7 +4,7 @@ import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.output.JsonLine;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.text.Printable;
+import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.shell.OldWords;
 import dev.fileswarm.agent.shell.ShellLine;
+import dev.fileswarm.agent.text.Printable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
-import dev.fileswarm.agent.cli.output.Screen;
 
 /** Says on stderr what went wrong, why, and what to try; as JSON when that was asked for. */
 public final class ErrorPrinter {
@@ -85,7 +85,12 @@ public final class ErrorPrinter {
 
     private void printText(CommandFailure failure) {
         surroundings.out().flush();
-        ErrorLines.print(surroundings.err(), Screen.ofErr(surroundings), failure.getMessage(), failure.why(), whatToTry(failure));
+        ErrorLines.print(
+                surroundings.err(),
+                Screen.ofErr(surroundings),
+                failure.getMessage(),
+                failure.why(),
+                whatToTry(failure));
     }
 
     private String whatToTry(CommandFailure failure) {

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.failure;
 
-import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.NearestWord;
+import dev.fileswarm.agent.text.Printable;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;

@@ -50,7 +50,8 @@ public final class AgentReporter implements AgentListener {
         };
         output.line((offered.alreadyOffered() ? "already-offered " : "offered ") + name + "  "
                 + offered.share().content() + "  " + Sizes.of(offered.share().size()) + ", " + chunks);
-        if (offered.replaced() != null) output.note("replaced the earlier offer of " + name + " (" + offered.replaced() + ")");
+        if (offered.replaced() != null)
+            output.note("replaced the earlier offer of " + name + " (" + offered.replaced() + ")");
         if (offered.pending()) output.note("the tracker is unreachable; " + name + " will be listed when it is back");
     }
 

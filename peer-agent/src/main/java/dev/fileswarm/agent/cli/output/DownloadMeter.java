@@ -62,7 +62,8 @@ final class DownloadMeter {
 
     private void warn(String reason, Duration idle) {
         hasWarned = true;
-        output.warn("no data for " + idle.toSeconds() + " s: " + reason + "; use --give-up-after SECONDS to set a timeout");
+        output.warn(
+                "no data for " + idle.toSeconds() + " s: " + reason + "; use --give-up-after SECONDS to set a timeout");
     }
 
     private static List<String> details(AgentEvent.Progress progress, Duration idle) {
@@ -84,7 +85,8 @@ final class DownloadMeter {
 
     private static String awaited(List<PeerShare> peers) {
         if (peers.isEmpty()) return "a source";
-        List<String> names = peers.stream().limit(MAX_NAMED_PEERS).map(PeerShare::peer).toList();
+        List<String> names =
+                peers.stream().limit(MAX_NAMED_PEERS).map(PeerShare::peer).toList();
         int others = peers.size() - names.size();
         return String.join(", ", names) + (others == 0 ? "" : " and " + Count.of(others, "other"));
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import dev.fileswarm.agent.text.Printable;
 
 /** The text form of an error: one line each for what happened, why, and what to try. */
 @NullMarked
@@ -17,7 +16,8 @@ public final class ErrorLines {
 
     private ErrorLines() {}
 
-    public static void print(PrintStream err, Screen screen, String what, @Nullable String why, @Nullable String whatToTry) {
+    public static void print(
+            PrintStream err, Screen screen, String what, @Nullable String why, @Nullable String whatToTry) {
         err.println(screen.labelled(Style.ERROR, WHAT, what));
         if (why != null) err.println(screen.labelled(Style.FAINT, WHY, why));
         if (whatToTry != null) err.println(screen.labelled(Style.COMMAND, TRY, whatToTry));

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.cli.output;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
+import dev.fileswarm.agent.text.Printable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Map;
-import dev.fileswarm.agent.text.Printable;
 
 /**
  * What the program logs beside a command's own words, on stderr: as a line for people, or where {@code --json} was given as a

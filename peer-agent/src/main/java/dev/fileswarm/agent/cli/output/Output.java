@@ -4,9 +4,8 @@ import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import java.io.PrintStream;
-import java.util.Map;
-import dev.fileswarm.agent.text.Printable;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Where a command prints. Answers go to stdout, everything else to stderr. With {@code --json}, stdout holds JSON lines and

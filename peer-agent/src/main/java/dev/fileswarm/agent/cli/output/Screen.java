@@ -30,8 +30,8 @@ public final class Screen {
     }
 
     public boolean hasColour() {
- return hasColour;
- }
+        return hasColour;
+    }
 
     /** The current width; {@link Integer#MAX_VALUE} unless this is a terminal. */
     public int columns() {

@@ -28,7 +28,9 @@ public enum Style {
     }
 
     String apply(String sanitized) {
-        return this == PLAIN || sanitized.isEmpty() ? sanitized : "\u001b[" + parameters + "m" + sanitized + "\u001b[0m";
+        return this == PLAIN || sanitized.isEmpty()
+                ? sanitized
+                : "\u001b[" + parameters + "m" + sanitized + "\u001b[0m";
     }
 
     /** Text with its style. The text is sanitized when it is printed. */

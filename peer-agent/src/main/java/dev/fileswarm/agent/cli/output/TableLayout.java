@@ -4,14 +4,12 @@ import dev.fileswarm.agent.text.TextWidth;
 import dev.fileswarm.agent.text.WordWrap;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.ToIntFunction;
-import org.jspecify.annotations.NullMarked;
-import java.util.Set;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The widths of a table's columns. To fit a terminal, it first omits optional columns, then narrows the widest ones, and finally
@@ -47,8 +45,9 @@ final class TableLayout {
         }
         while (beside.size() > 1 && !fitsCappedAt(MIN_CELLS)) below.addFirst(beside.removeLast());
         for (Column column : beside) {
-            boolean staysWide = column.equals(beside.getLast()) || !column.ambiguousAt(MAX_CELLS).isEmpty();
-column.width = Math.min(column.width, staysWide ? cells : MAX_CELLS);
+            boolean staysWide = column.equals(beside.getLast())
+                    || !column.ambiguousAt(MAX_CELLS).isEmpty();
+            column.width = Math.min(column.width, staysWide ? cells : MAX_CELLS);
         }
         while (total(column -> column.width) > cells) {
             beside.stream().max(Comparator.comparingInt(column -> column.width)).orElseThrow().width--;
@@ -58,7 +57,9 @@ column.width = Math.min(column.width, staysWide ? cells : MAX_CELLS);
 
     /** The lines of one row. There is more than one if a cell wraps or stands below the row. */
     List<String> lines(List<String> row) {
-        List<List<String>> cells = beside.stream().map(column -> column.lines(row.get(column.index))).toList();
+        List<List<String>> cells = beside.stream()
+                .map(column -> column.lines(row.get(column.index)))
+                .toList();
         int height = cells.stream().mapToInt(List::size).max().orElse(1);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < height; i++) lines.add(line(cells, i));
@@ -73,7 +74,9 @@ column.width = Math.min(column.width, staysWide ? cells : MAX_CELLS);
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < cells.size(); i++) {
             String text = lineIndex < cells.get(i).size() ? cells.get(i).get(lineIndex) : "";
-            line.append(text).repeat(" ", Math.max(0, beside.get(i).width - TextWidth.of(text))).append(GAP);
+            line.append(text)
+                    .repeat(" ", Math.max(0, beside.get(i).width - TextWidth.of(text)))
+                    .append(GAP);
         }
         return line.toString().stripTrailing();
     }
@@ -87,7 +90,9 @@ column.width = Math.min(column.width, staysWide ? cells : MAX_CELLS);
     }
 
     private static List<String> wrap(String text, int cells) {
-        return WordWrap.lines(text, cells).stream().flatMap(line -> TextWidth.split(line, cells).stream()).toList();
+        return WordWrap.lines(text, cells).stream()
+                .flatMap(line -> TextWidth.split(line, cells).stream())
+                .toList();
     }
 
     private final class Column {
@@ -106,8 +111,12 @@ column.width = Math.min(column.width, staysWide ? cells : MAX_CELLS);
         /** The abbreviations that would stand for more than one text. */
         Set<String> ambiguousAt(int cells) {
             Set<String> seen = new HashSet<>();
-            return rows.stream().map(row -> row.get(index)).distinct().map(text -> TextWidth.abbreviate(text, cells))
-                    .filter(abbreviation -> !seen.add(abbreviation)).collect(Collectors.toSet());
+            return rows.stream()
+                    .map(row -> row.get(index))
+                    .distinct()
+                    .map(text -> TextWidth.abbreviate(text, cells))
+                    .filter(abbreviation -> !seen.add(abbreviation))
+                    .collect(Collectors.toSet());
         }
 
         /** The last column holds remarks, which wrap. Other cells are abbreviated unless two would then look alike. */

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.output;
 
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.text.Printable;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import dev.fileswarm.agent.text.Printable;
 
 /** Prints the entries of a tree one at a time, since there may be millions. */
 @NullMarked

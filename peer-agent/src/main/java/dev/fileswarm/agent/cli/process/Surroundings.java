@@ -32,7 +32,7 @@ public record Surroundings(
         Path workingFolder,
         boolean outIsTerminal,
         boolean errIsTerminal,
- IntSupplier columns,
+        IntSupplier columns,
         Program program) {
     private static final int BUFFER_BYTES = 8 * 1024;
 
@@ -47,7 +47,9 @@ public record Surroundings(
                 Path.of(System.getProperty("user.home")),
                 Path.of("").toAbsolutePath(),
                 isTerminal(1),
-                isTerminal(2), new TerminalWidth(isTerminal(1) ? 1 : 2, System.getenv()), program);
+                isTerminal(2),
+                new TerminalWidth(isTerminal(1) ? 1 : 2, System.getenv()),
+                program);
     }
 
     /** The same machine, with other streams and somebody else to ask. */
@@ -61,7 +63,9 @@ public record Surroundings(
                 userHome,
                 workingFolder,
                 outIsTerminal,
-                errIsTerminal, columns, program);
+                errIsTerminal,
+                columns,
+                program);
     }
 
     /** The same machine, where no progress is drawn. */

@@ -45,8 +45,9 @@ final class TerminalWidth implements IntSupplier {
     /** Linked on first use, because commands whose output is piped never need it. */
     @SuppressWarnings("restricted") // the launcher and the jar's manifest enable native access
     private static final class WindowSize {
-        private static final boolean HAS_LINUX_NUMBERING = System.getProperty("os.name").equals("Linux")
-                && !System.getProperty("os.arch").startsWith("ppc");
+        private static final boolean HAS_LINUX_NUMBERING =
+                System.getProperty("os.name").equals("Linux")
+                        && !System.getProperty("os.arch").startsWith("ppc");
         private static final long TIOCGWINSZ = HAS_LINUX_NUMBERING ? 0x5413 : 0x40087468;
         private static final int WINSIZE_FIELDS = 4;
         private static final int WS_COL = 1;

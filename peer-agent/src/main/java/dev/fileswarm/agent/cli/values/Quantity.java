@@ -30,7 +30,9 @@ record Quantity(BigDecimal number, String unit) {
         String unit = matcher.group(2);
         if (AMBIGUOUS.matcher(digits).matches()) throw ambiguous(digits, unit, option);
         if (GROUPED.matcher(digits).matches()) return Optional.of(new Quantity(asGrouped(digits), unit));
-        return DECIMAL.matcher(digits).matches() ? Optional.of(new Quantity(asDecimal(digits), unit)) : Optional.empty();
+        return DECIMAL.matcher(digits).matches()
+                ? Optional.of(new Quantity(asDecimal(digits), unit))
+                : Optional.empty();
     }
 
     /** The number multiplied by the size of its unit. */
@@ -52,6 +54,7 @@ record Quantity(BigDecimal number, String unit) {
                 "usage",
                 "ambiguous number \"" + digits + unit + "\" for " + option,
                 "the " + (digits.contains(",") ? "comma" : "point") + " could separate thousands or decimals",
-                "write " + asGrouped(digits) + unit + " or " + asDecimal(digits).stripTrailingZeros().toPlainString() + unit);
+                "write " + asGrouped(digits) + unit + " or "
+                        + asDecimal(digits).stripTrailingZeros().toPlainString() + unit);
     }
 }

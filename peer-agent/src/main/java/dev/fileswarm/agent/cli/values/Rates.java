@@ -34,7 +34,10 @@ public final class Rates {
         Quantity rate = Quantity.parse(text, option).orElseThrow(() -> invalid(text, option));
         long unitBits = unitBits(rate.unit()).orElseThrow(() -> invalid(text, option));
         if (rate.number().signum() == 0) return 0;
-        long bytesPerSecond = rate.times(unitBits).divide(BigDecimal.valueOf(Byte.SIZE)).min(MAX_BYTES_PER_SECOND).longValue();
+        long bytesPerSecond = rate.times(unitBits)
+                .divide(BigDecimal.valueOf(Byte.SIZE))
+                .min(MAX_BYTES_PER_SECOND)
+                .longValue();
         if (bytesPerSecond < Limits.LEAST_BYTES_PER_SECOND) throw tooLow(text, option, bytesPerSecond);
         return bytesPerSecond;
     }
@@ -54,7 +57,8 @@ public final class Rates {
 
     private static CommandFailure invalid(String text, String option) {
         return CommandFailure.usage(
-                "invalid rate \"" + text + "\" for " + option, "use a rate such as 500KB/s, 1.5MB/s or 80Mbit/s, or 0 for no limit");
+                "invalid rate \"" + text + "\" for " + option,
+                "use a rate such as 500KB/s, 1.5MB/s or 80Mbit/s, or 0 for no limit");
     }
 
     private static CommandFailure tooLow(String text, String option, long bytesPerSecond) {

@@ -3,9 +3,9 @@ package dev.fileswarm.agent.cli.values;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.OptionalLong;
 
 /** Sizes and times as people write and read them. */
 public final class Sizes {
@@ -40,7 +40,8 @@ public final class Sizes {
     }
 
     private static CommandFailure invalid(String text, String option) {
-        return CommandFailure.usage("invalid size \"" + text + "\" for " + option, "use a size such as 200B, 256KiB or 1.5GB");
+        return CommandFailure.usage(
+                "invalid size \"" + text + "\" for " + option, "use a size such as 200B, 256KiB or 1.5GB");
     }
 
     /** Such as {@code 1.5 GiB}. */

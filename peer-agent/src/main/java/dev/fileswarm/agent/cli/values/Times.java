@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,9 +9,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.math.BigDecimal;
 
 /** Reads lengths of time as people write them, and shows points in time as they read them. */
 public final class Times {
@@ -25,7 +23,8 @@ public final class Times {
         Duration time = lower.startsWith("p") ? iso(lower) : sumOfParts(lower, option);
         if (time == null || time.isNegative() || time.compareTo(LONGEST) > 0) {
             throw CommandFailure.usage(
-                    "invalid duration \"" + text + "\" for " + option, "use seconds, or a duration such as 90s, 10m, 1.5h or 3d");
+                    "invalid duration \"" + text + "\" for " + option,
+                    "use seconds, or a duration such as 90s, 10m, 1.5h or 3d");
         }
         return time;
     }

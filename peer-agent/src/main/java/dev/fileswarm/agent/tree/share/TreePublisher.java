@@ -2,7 +2,7 @@ package dev.fileswarm.agent.tree.share;
 
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.hash.HashProgress;
-import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.serve.OwnFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -11,6 +11,7 @@ import dev.fileswarm.agent.service.HashingEvents;
 import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.store.StoreException;
@@ -57,13 +58,13 @@ public final class TreePublisher {
 
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        ArtifactName name = parseName(request.name());
+        PushTarget target = parseTarget(request.name());
         ScanOptions options = scanOptions(request.exclude(), request.links()).withRehash(request.rehash());
         Path source = resolveSource(Path.of(request.path()));
         CopyFolder folder = trees.createFolder();
         boolean isAdded = false;
         try {
-            HashProgress progress = new HashingEvents(request.name(), listener);
+            HashProgress progress = new HashingEvents(target.name().value(), listener);
             ScanResult scan = TreeScanner.scan(
                     source, options, folder.metadata(), trees.metadataAt(source).orElse(null), progress);
             try (BlockHashFile blockHashes =
@@ -73,7 +74,7 @@ public final class TreePublisher {
             if (request.snapshot()) takeSnapshot(source, folder);
             ScanSummary summary = scan.summary();
             PublishedVersion published = artifacts.publish(
-                    name,
+                    target,
                     scan.id().toString(),
                     scan.body(),
                     summary.totalFileBytes(),
@@ -84,7 +85,12 @@ public final class TreePublisher {
             isAdded = true;
             Path servedFrom = request.snapshot() ? folder.snapshot() : source;
             return new PushReport(
-                    published.version(), published.created(), scan.bytesRead(), summary, servedFrom.toString());
+                    published.version(),
+                    published.created(),
+                    published.moved(),
+                    scan.bytesRead(),
+                    summary,
+                    servedFrom.toString());
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         } finally {
@@ -92,9 +98,16 @@ public final class TreePublisher {
         }
     }
 
-    private static ArtifactName parseName(String name) throws AgentException {
+    /** Removes a version or an artifact as {@link Artifacts#remove} does, and stops serving it. Returns its reference. */
+    public String remove(Reference reference, boolean untag) throws AgentException {
+        String removed = artifacts.remove(reference, untag).toString();
+        trees.withdraw(List.of(removed));
+        return removed;
+    }
+
+    private static PushTarget parseTarget(String name) throws AgentException {
         try {
-            return new ArtifactName(name);
+            return PushTarget.parse(name);
         } catch (IllegalArgumentException e) {
             throw new AgentException(
                     ErrorCode.BAD_REFERENCE,

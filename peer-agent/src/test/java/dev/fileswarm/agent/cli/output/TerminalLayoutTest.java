@@ -36,8 +36,9 @@ class TerminalLayoutTest {
     void progress_fits_every_width() {
         AgentReporter reporter = reporter();
         for (columns = 40; columns <= 160; columns++) {
-            reporter.on(new AgentEvent.Progress("transferring", columns * GIB, 999 * GIB, 112_000_000, 7_200L, ANNA, null)
-                    .withFiles(12_345, 100_000));
+            reporter.on(
+                    new AgentEvent.Progress("transferring", columns * GIB, 999 * GIB, 112_000_000, 7_200L, ANNA, null)
+                            .withFiles(12_345, 100_000));
             assertThat(bar()).contains("%", "112.0 MB/s");
             reporter.on(new AgentEvent.Hashing("写真😀".repeat(40) + ".jpg", 1, 2));
             assertThat(bar()).contains(".jpg", "50%");
@@ -89,7 +90,13 @@ class TerminalLayoutTest {
         for (columns = 40; columns <= 160; columns++) {
             Table table = new Table(output(), "row", "FILE", "OWNER", "ADDRESS", "SIZE", "NOTE").optional("ADDRESS");
             table.add(Map.of(), "写真".repeat(30) + ".jpg", "o".repeat(32), "fd00:1:2:3:4:5:6:7", "976.6 KiB", "");
-            table.add(Map.of(), "a".repeat(50) + "Q" + "a".repeat(50), "bob", "-", "1 B", "disk full; " + "why ".repeat(30));
+            table.add(
+                    Map.of(),
+                    "a".repeat(50) + "Q" + "a".repeat(50),
+                    "bob",
+                    "-",
+                    "1 B",
+                    "disk full; " + "why ".repeat(30));
             table.add(Map.of(), "a".repeat(50) + "X" + "a".repeat(50), "bob", "-", "1 B", "");
             table.print("");
 
@@ -124,7 +131,9 @@ class TerminalLayoutTest {
     @Test
     void prose_wraps_but_a_command_stays_on_one_line() {
         columns = 40;
-        output().paragraph("try: ", "join the tracker again with its link: fileswarm join 'a; b' --name somebody-else; then retry");
+        output().paragraph(
+                        "try: ",
+                        "join the tracker again with its link: fileswarm join 'a; b' --name somebody-else; then retry");
 
         assertThat(drain().lines())
                 .containsExactly(
@@ -162,8 +171,18 @@ class TerminalLayoutTest {
         InputStream in = InputStream.nullInputStream();
         Path folder = Path.of("");
         return Output.of(
-                new Surroundings(stream, stream, in, Answers.from(in, stream, isTerminal), environment, folder, folder,
-                        isTerminal, isTerminal, () -> columns, CommandLineRunner.PROGRAM),
+                new Surroundings(
+                        stream,
+                        stream,
+                        in,
+                        Answers.from(in, stream, isTerminal),
+                        environment,
+                        folder,
+                        folder,
+                        isTerminal,
+                        isTerminal,
+                        () -> columns,
+                        CommandLineRunner.PROGRAM),
                 options);
     }
 }

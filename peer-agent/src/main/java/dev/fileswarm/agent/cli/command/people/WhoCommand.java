@@ -80,7 +80,8 @@ public final class WhoCommand extends Command {
     }
 
     private Table table() {
-        return new Table(output(), "peer", "NAME", "STATE", "LAST SEEN", "ADDRESS", "PORT").optional("PORT", "ADDRESS", "LAST SEEN");
+        return new Table(output(), "peer", "NAME", "STATE", "LAST SEEN", "ADDRESS", "PORT")
+                .optional("PORT", "ADDRESS", "LAST SEEN");
     }
 
     private void add(Table table, PeerInfo peer) {

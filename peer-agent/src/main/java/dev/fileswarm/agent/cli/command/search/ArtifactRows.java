@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,9 @@ final class ArtifactRows {
             if (isRequested) throw e;
             return false; // a tracker of a release without artifacts
         }
-        Table table = new Table(output, "artifact", "ARTIFACT", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE").optional("FILES", "PUSHED");
-        found.stream().filter(filter).forEach(version -> add(table, version, version.reference()));
+        Table table = new Table(output, "artifact", "ARTIFACT", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE")
+                .optional("FILES", "PUSHED");
+        found.stream().filter(filter).forEach(version -> add(table, version, Map.of(), version.reference()));
         if (table.size() == 0 && !isRequested) return false;
         table.print("no artifacts");
         if (found.size() == limit) output.note("there may be more artifacts; --limit N shows more");
@@ -55,7 +57,13 @@ final class ArtifactRows {
         return true;
     }
 
-    static void add(Table table, ArtifactVersion version, String label) {
+    /**
+     * Adds a version's row.
+     *
+     * @param details more fields for {@code --json}
+     * @param labels the cells before the common ones
+     */
+    static void add(Table table, ArtifactVersion version, Map<String, ?> details, String... labels) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("reference", version.reference());
         fields.put("owner", version.owner());
@@ -67,13 +75,13 @@ final class ArtifactRows {
         fields.put("time", version.time());
         fields.put("message", version.message());
         fields.put("completeCopies", version.completeCopies());
-        table.add(
-                fields,
-                label,
+        fields.putAll(details);
+        Stream<String> cells = Stream.of(
                 Long.toString(version.files()),
                 Sizes.of(version.size()),
                 Times.local(version.time().toString()),
                 Objects.toString(version.completeCopies(), "?"),
                 version.message().lines().findFirst().orElse(""));
+        table.add(fields, Stream.concat(Stream.of(labels), cells).toArray(String[]::new));
     }
 }

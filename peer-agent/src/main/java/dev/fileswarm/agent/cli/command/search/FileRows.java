@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.FileRow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.fileswarm.agent.cli.output.Output;
 
 /** Shows rows of the table of files. */
 final class FileRows {
@@ -16,7 +16,8 @@ final class FileRows {
     private FileRows() {}
 
     static Table table(Output output) {
-        return new Table(output, "file", "FILE", "OWNER", "ADDRESS", "PORT", "SIZE", "ID").optional("PORT", "ADDRESS", "ID");
+        return new Table(output, "file", "FILE", "OWNER", "ADDRESS", "PORT", "SIZE", "ID")
+                .optional("PORT", "ADDRESS", "ID");
     }
 
     /** Shows the rows, with as many digits of each id as tell it from the others. */

@@ -25,17 +25,17 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @CommandLine.Command(
         name = "ls",
-        description = "Lists the files of an artifact, fetching only its index.",
+        description = "List the files of an artifact without downloading them",
         footer = {
             "",
-            "Folders end in / and executable files in *. To see which artifacts and files there are: fileswarm list",
+            "Folders end in / and executable files in *. To list all artifacts and offered files, use list.",
             "",
             "Examples:",
             "  fileswarm ls anna/model",
             "  fileswarm ls anna/model:v3 --include '*.json'"
         })
 public final class LsCommand extends Command {
-    @Parameters(index = "0", paramLabel = "REF", description = "An artifact: [OWNER/]NAME[:VERSION].")
+    @Parameters(index = "0", paramLabel = "REF", description = "An artifact: [OWNER/]NAME[:VERSION or :TAG].")
     String reference = "";
 
     @Mixin

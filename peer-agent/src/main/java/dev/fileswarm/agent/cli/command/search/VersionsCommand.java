@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import java.io.IOException;
 import java.util.List;
@@ -20,10 +21,10 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @CommandLine.Command(
         name = "versions",
-        description = "Lists the versions of an artifact, newest first.",
+        description = "List the versions of an artifact and their tags, newest first",
         footer = {
             "",
-            "COPIES counts the peers online that hold the whole version.",
+            "COPIES is the number of online peers that hold the whole version.",
             "",
             "Examples:",
             "  fileswarm versions anna/model",
@@ -40,15 +41,36 @@ public final class VersionsCommand extends Command {
             description = "Show at most N versions (default: ${DEFAULT-VALUE}).")
     int limit;
 
+    private record Listing(List<ArtifactVersion> versions, List<ArtifactTag> tags) {
+        List<String> tagsOf(ArtifactVersion version) {
+            return tags.stream()
+                    .filter(tag -> tag.version() == version.number())
+                    .map(ArtifactTag::name)
+                    .toList();
+        }
+    }
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        if (limit < 1) throw CommandFailure.usage("--limit " + limit + " is less than 1", "give 1 or more");
+        if (limit < 1) throw CommandFailure.usage("invalid --limit " + limit, "use a number from 1");
         String reference = ArtifactLookup.parse(name).toString();
         int oneMore = Math.clamp(limit + 1L, 1, Integer.MAX_VALUE);
-        List<ArtifactVersion> versions =
-                FetchingAgent.lookUp(invocation(), agent -> agent.trees().versions(reference, oneMore));
-        Table table = new Table(output(), "version", "VERSION", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE");
-        versions.stream().limit(limit).forEach(version -> ArtifactRows.add(table, version, "v" + version.number()));
+        Listing listing = FetchingAgent.lookUp(
+                invocation(),
+                agent -> new Listing(
+                        agent.trees().versions(reference, oneMore),
+                        agent.trees().tags(reference)));
+        List<ArtifactVersion> versions = listing.versions();
+        Table table = new Table(output(), "version", "VERSION", "TAGS", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE");
+        versions.stream().limit(limit).forEach(version -> {
+            List<String> tags = listing.tagsOf(version);
+            ArtifactRows.add(
+                    table,
+                    version,
+                    Map.of("tags", tags),
+                    "v" + version.number(),
+                    tags.isEmpty() ? "-" : String.join(",", tags));
+        });
         table.print("no versions");
         boolean isCut = versions.size() > limit;
         if (isCut) output().note("there are older versions; --limit N shows more");

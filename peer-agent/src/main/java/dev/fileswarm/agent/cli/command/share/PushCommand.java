@@ -12,6 +12,7 @@ import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.tree.scan.ListedEntry;
@@ -37,14 +38,16 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @CommandLine.Command(
         name = "push",
-        description = "Publishes a folder or a file as the next version of an artifact, and serves it.",
+        description = "Publish a folder or a file as a new version of an artifact",
         footer = {
             "",
-            "Keeps paths, dot-files, empty folders, executable bits and links. Leaves out .git, .hg, .svn and what",
-            ".fileswarmignore names. An unchanged folder makes no new version. Every member can read every artifact.",
+            "Keeps paths, dotfiles, empty folders, executable bits and links. Skips .git,",
+            ".hg, .svn and the patterns in .fileswarmignore. If the folder is unchanged,",
+            "only the tag moves. Every member can read every artifact.",
             "",
             "Examples:",
             "  fileswarm push ./checkpoint model -m 'epoch 12'",
+            "  fileswarm push ./checkpoint model:beta",
             "  fileswarm push build --exclude '*.o' --dry-run",
             "  fileswarm push ~/.cache/huggingface/hub/models--gpt2/snapshots/607a30d gpt2 --follow-links"
         })
@@ -55,8 +58,8 @@ public final class PushCommand extends Command {
     @Parameters(
             index = "1",
             arity = "0..1",
-            paramLabel = "NAME",
-            description = "The artifact's name; default: the base name of PATH.")
+            paramLabel = "NAME[:TAG]",
+            description = "The artifact (default: the base name of PATH) and the tag to move (default: latest).")
     @Nullable
     String name;
 
@@ -89,15 +92,15 @@ public final class PushCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (scan.followLinks && outsideLinks) {
-            throw CommandFailure.usage("--follow-links and --outside-links cannot be combined", "give one of them");
+            throw CommandFailure.usage("--follow-links and --outside-links cannot be combined", "use only one of them");
         }
         Path source = surroundings().resolve(path);
         if (!Files.exists(source))
             throw CommandFailure.notFound("file-not-found", "no such file or folder: " + source, "check the path");
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
         ScanOptions options = TreePublisher.scanOptions(scan.exclude, links);
-        PushRequest request = new PushRequest(
-                source.toString(), artifactName(source, name), message, scan.exclude, links, snapshot, rehash);
+        PushRequest request =
+                new PushRequest(source.toString(), target(source), message, scan.exclude, links, snapshot, rehash);
         if (dryRun) return list(request, options);
         limits.requireSense();
         limits.requireNoAgent(home());
@@ -117,18 +120,32 @@ public final class PushCommand extends Command {
         return PushLines.print(output, request, report);
     }
 
+    private String target(Path source) {
+        if (name == null) return artifactName(source, null);
+        try {
+            PushTarget.parse(name);
+            return name;
+        } catch (IllegalArgumentException e) {
+            throw invalidName(e);
+        }
+    }
+
     /** The given name, or else the base name of the source. */
     static String artifactName(Path source, @Nullable String given) {
         try {
             return new ArtifactName(given != null ? given : Objects.toString(source.getFileName(), "")).value();
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(
-                    ExitStatus.USAGE,
-                    "bad-reference",
-                    e.getMessage(),
-                    null,
-                    "name the artifact, without owner or version: fileswarm push PATH NAME");
+            throw invalidName(e);
         }
+    }
+
+    private static CommandFailure invalidName(IllegalArgumentException cause) {
+        return new CommandFailure(
+                ExitStatus.USAGE,
+                "bad-reference",
+                cause.getMessage(),
+                null,
+                "give a name without owner or version number: fileswarm push PATH NAME[:TAG]");
     }
 
     private ExitStatus list(PushRequest request, ScanOptions options) throws IOException, InterruptedException {
@@ -137,7 +154,7 @@ public final class PushCommand extends Command {
         output().done("would push " + request.name() + ": " + PushLines.totals(summary));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("dryRun", true);
-        fields.put("name", request.name());
+        fields.put("name", PushTarget.parse(request.name()).name().value());
         fields.putAll(PushLines.fields(summary));
         output().result(fields);
         return ExitStatus.OK;

@@ -5,9 +5,11 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Printable;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.tree.NameCollision;
 import dev.fileswarm.agent.tree.TreePaths;
 import dev.fileswarm.agent.tree.scan.PathSample;
@@ -29,7 +31,9 @@ final class PushLines {
     static Map<String, Object> print(Output output, PushRequest request, PushReport report) {
         ArtifactVersion version = report.version();
         ScanSummary summary = report.summary();
-        String getCommand = "fileswarm get " + Advice.quoted(version.owner() + "/" + version.name())
+        Reference.Tag tag = PushTarget.parse(request.name()).tag();
+        String suffix = tag.equals(Reference.Tag.LATEST) ? "" : ":" + tag;
+        String getCommand = "fileswarm get " + Advice.quoted(version.owner() + "/" + version.name() + suffix)
                 + (summary.hasOutsideLinks() ? " --outside-links" : "");
         printFindings(output, summary);
         if (!request.snapshot()) {
@@ -38,6 +42,13 @@ final class PushLines {
         }
         output.line((report.created() ? "pushed " : "unchanged ") + version.reference() + "  " + totals(summary) + " ("
                 + Sizes.of(report.bytesRead()) + " read)");
+        if (report.moved() && !(report.created() && suffix.isEmpty()))
+            output.line("tagged " + version.reference() + " as " + tag);
+        if (!report.created()
+                && !request.message().isEmpty()
+                && !request.message().equals(version.message())) {
+            output.note("the message was not recorded, because " + version.reference() + " already exists");
+        }
         output.line("on other machines: " + getCommand); // not done(), which would add the options of this home
 
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -46,6 +57,8 @@ final class PushLines {
         fields.put("name", version.name());
         fields.put("version", version.number());
         fields.put("created", report.created());
+        fields.put("tag", tag.name());
+        fields.put("moved", report.moved());
         fields.put("tree", version.tree());
         fields.putAll(fields(summary));
         fields.put("bytesRead", report.bytesRead());
@@ -86,7 +99,7 @@ final class PushLines {
             output.warn(TreePaths.quote(collision.first()) + " and " + TreePaths.quote(collision.second())
                     + " differ only by "
                     + (collision.kind() == NameCollision.Kind.CASE ? "case" : "Unicode normalization")
-                    + "; a receiver whose file system merges them, as that of macOS does, refuses this tree");
+                    + "; receivers whose file system treats them as one name (such as macOS) will refuse this version");
         }
     }
 

@@ -29,16 +29,15 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "verify",
-        description =
-                "Checks that a file or folder here equals a content or an artifact; exit status 6 when it does not.",
+        description = "Check a local file or folder against a content id or an artifact",
         footer = {
             "",
-            "With a whole id, no tracker is asked.",
+            "Exits with status 6 on a mismatch. A full content id needs no tracker.",
             "",
             "Examples:",
             "  fileswarm verify big.iso 3fa9c1d2",
-            "  fileswarm verify ./model anna/model:v3   names each path that differs",
-            "  fileswarm verify copy.iso big.iso        is copy.iso what is offered as big.iso?"
+            "  fileswarm verify ./model anna/model:v3   list each path that differs",
+            "  fileswarm verify copy.iso big.iso        compare with the offered file big.iso"
         })
 public final class VerifyCommand extends Command {
     @Parameters(index = "0", paramLabel = "FILE", description = "A file or folder on this machine.")
@@ -47,7 +46,7 @@ public final class VerifyCommand extends Command {
     @Parameters(
             index = "1",
             paramLabel = "ID|NAME",
-            description = "A content id, 8 or more of its first digits, the name of an offered file, or an artifact.")
+            description = "A content id, a prefix of 8 or more digits, an offered file's name, or an artifact.")
     String id;
 
     @Mixin
@@ -82,9 +81,9 @@ public final class VerifyCommand extends Command {
             throw new CommandFailure(
                     ExitStatus.INTEGRITY,
                     "content-differs",
-                    file + " is not " + version,
+                    file + " does not match " + version,
                     Count.of(differences, "difference"),
-                    "fetch a fresh copy into another folder; for a folder that was pushed with --follow-links, give that option here too");
+                    "download it again into another folder; if it was pushed with --follow-links, pass that option here too");
         }
         output().line(Printable.of(file.toString()) + ": ok, " + version);
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -99,11 +98,11 @@ public final class VerifyCommand extends Command {
     private ExitStatus verifyFile(Path local, ContentId wanted) throws IOException, InterruptedException {
         long sizeBytes = Files.size(local);
         if (sizeBytes != wanted.sizeBytes()) {
-            throw mismatch("it has " + Count.of(sizeBytes, "byte") + ", and the content has " + wanted.sizeBytes());
+            throw mismatch("its size is " + Count.of(sizeBytes, "byte") + ", expected " + wanted.sizeBytes());
         }
         ContentId seen =
                 Hashing.hash(local, size -> layoutOf(wanted, size), output()).content();
-        if (!seen.equals(wanted)) throw mismatch("its bytes give " + seen);
+        if (!seen.equals(wanted)) throw mismatch("its content id is " + seen);
         output().line(Printable.of(file.toString()) + ": ok, " + wanted);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("file", file);
@@ -122,8 +121,8 @@ public final class VerifyCommand extends Command {
         return new CommandFailure(
                 ExitStatus.INTEGRITY,
                 "content-differs",
-                file + " is not that content",
+                file + " does not match " + id,
                 why,
-                "fetch it again: fileswarm get " + id);
+                "download it again: fileswarm get " + id);
     }
 }

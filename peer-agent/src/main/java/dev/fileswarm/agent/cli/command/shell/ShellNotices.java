@@ -2,10 +2,10 @@ package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.cli.command.people.NoticeText;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
 import dev.fileswarm.agent.service.NoticeLines;
+import dev.fileswarm.agent.text.Printable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
