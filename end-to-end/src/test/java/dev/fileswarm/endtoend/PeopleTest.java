@@ -60,10 +60,10 @@ class PeopleTest {
         shell.type("message nobody hello");
         shell.await("Nobody here has the name 'nobody'");
         shell.type("message anna hello");
-        shell.await("that is yourself");
+        shell.await("you cannot message yourself");
         shell.type("message ben");
         shell.type(""); // asked for the text
-        shell.await("nothing done");
+        shell.await("cancelled");
     }
 
     @Test
@@ -74,7 +74,7 @@ class PeopleTest {
         shell.type("whoelsesince 3600 --json");
         shell.await("\"type\":\"peer\".*\"name\":\"ben\"");
         shell.type("whoelsesince soon");
-        shell.await("\"soon\" is no length of time");
+        shell.await("invalid duration \"soon\"");
     }
 
     @Test
@@ -85,7 +85,7 @@ class PeopleTest {
         network.home("ben").run("block", "anna").expect(0);
         shell.type("broadcast hello again");
         shell.await("^sent to 0 peers$");
-        shell.await("1 did not get it");
+        shell.await("not delivered to 1 peer");
         network.home("ben").run("unblock", "anna").expect(0);
         assertThat(network.home("ben").run("inbox").expect(0).out())
                 .contains("anna to all: hello all of you")
@@ -96,7 +96,7 @@ class PeopleTest {
     @Order(2)
     void p3_block_and_unblock_say_what_is_wrong_and_tell_nobody() {
         shell.type("block anna");
-        shell.await("nobody can block themselves");
+        shell.await("you cannot block yourself");
         shell.type("block nemo");
         shell.await("Nobody here has the name 'nemo'");
         shell.type("unblock ben");
@@ -104,7 +104,7 @@ class PeopleTest {
         shell.type("block ben");
         shell.await("^ben is blocked$");
         shell.type("BLOCK ben");
-        shell.await("ben is blocked already");
+        shell.await("ben is already blocked");
         shell.type("unblock ben");
         shell.await("ben is not blocked any more");
         assertThat(ben.output()).doesNotContain("blocked");

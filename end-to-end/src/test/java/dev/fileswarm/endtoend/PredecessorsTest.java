@@ -57,7 +57,7 @@ class PredecessorsTest {
         Fileswarm.Result got = shell(bert, "REG alma", "GET p1.bin --into " + into, "UDP_SEND", "list --json");
 
         assertThat(got.err()).contains("this home belongs to bert");
-        assertThat(got.err()).contains("UDP_SEND is spoken among peers");
+        assertThat(got.err()).contains("UDP_SEND is not needed");
         assertThat(got.out()).contains("\"sha1\":\"");
         assertThat(Files.mismatch(file, into.resolve("p1.bin"))).isEqualTo(-1);
     }
@@ -95,8 +95,8 @@ class PredecessorsTest {
 
         assertThat(tried.err())
                 .contains("alma")
-                .contains("\"no/name\" cannot be a name")
-                .contains("Which name?");
+                .contains("invalid name \"no/name\"")
+                .contains("Name:");
         assertThat(tried.out())
                 .contains("registered as carla")
                 .contains("carla (you)")
@@ -113,8 +113,8 @@ class PredecessorsTest {
 
         assertThat(stranger.out()).contains("alma").contains("seen.bin");
         assertThat(stranger.err())
-                .contains("\"hello\" is no command")
-                .doesNotContain("Whom is the line for?")
+                .contains("unknown command \"hello\"")
+                .doesNotContain("Send it as a message?")
                 .contains("fileswarm register ");
         assertThat(stranger.status()).isEqualTo(4);
     }

@@ -33,7 +33,7 @@ class ShellTest {
         network = Network.start(folder);
         terminals = new Terminals(folder);
         for (String name : List.of("anna", "ben", "stranger")) sitDown(name);
-        terminals.await("stranger", "Under which name\\?");
+        terminals.await("stranger", "Your name");
         terminals.press("stranger", "Enter");
         connect("anna");
         connect("ben");
@@ -60,7 +60,7 @@ class ShellTest {
     }
 
     private void connect(String name) {
-        terminals.await(name, "Under which name\\?");
+        terminals.await(name, "Your name");
         terminals.enter(name, name);
         terminals.await(name, "^" + name + ">");
     }
@@ -80,9 +80,9 @@ class ShellTest {
         terminals.type("anna", "half a line");
 
         terminals.enter("ben", "download");
-        terminals.await("ben", "Which file\\?");
+        terminals.await("ben", "File:");
         terminals.enter("ben", "film.mkv");
-        terminals.await("ben", "Under which new name\\?");
+        terminals.await("ben", "Save as");
         terminals.press("ben", "Enter");
         terminals.await("ben", "100 %.*from anna.*last byte");
         assertThat(Files.mismatch(film, folder.resolve("into-ben").resolve("film.mkv")))
@@ -94,7 +94,7 @@ class ShellTest {
         terminals.await("anna", "ben fetches film.mkv");
         assertThat(terminals.lastLine("anna")).isEqualTo("anna> half a line");
         terminals.press("anna", "C-c");
-        terminals.await("anna", "Ctrl-C leaves nothing here");
+        terminals.await("anna", "Press Ctrl-D to exit");
         terminals.type("anna", "searchF");
         terminals.press("anna", "Tab");
         terminals.await("anna", "^anna> searchFile$");
@@ -121,9 +121,9 @@ class ShellTest {
     @Order(4)
     void what_a_message_lacks_is_asked_for_and_a_question_is_shown_whole() {
         terminals.enter("ben", "message");
-        terminals.await("ben", "Whom\\?");
+        terminals.await("ben", "Peer name:");
         terminals.enter("ben", "anna");
-        terminals.await("ben", "Which text\\?");
+        terminals.await("ben", "Message:");
         terminals.enter("ben", "asked for");
         terminals.await("anna", "^ben: asked for$");
         terminals.enter("ben", "get film.mkv -o again.mkv --confirm-at 50%");
@@ -161,7 +161,7 @@ class ShellTest {
         terminals.enter("anna", "logout");
         terminals.await("ben", "^ended with 0");
         terminals.await("anna", "anna is offline");
-        terminals.await("anna", "Under which name\\? \\(blank: anna");
+        terminals.await("anna", "Your name .*\\[anna]");
         terminals.press("anna", "C-d");
         terminals.await("anna", "^fileswarm>\\z"); // what is typed between two prompts is lost
         terminals.press("anna", "C-d");

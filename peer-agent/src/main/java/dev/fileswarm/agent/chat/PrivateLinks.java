@@ -71,18 +71,18 @@ public final class PrivateLinks {
         lock.lock();
         try {
             if (open.containsKey(peer)) {
-                throw new ChatException(Reason.ALREADY_OPEN, "the private link to " + peer + " is open already");
+                throw new ChatException(Reason.ALREADY_OPEN, "the private link to " + peer + " is already open");
             }
             if (open.size() >= MAX_OPEN) {
-                throw new ChatException(Reason.REFUSED, MAX_OPEN + " private links are open already; close one first");
+                throw new ChatException(
+                        Reason.REFUSED, "too many private links (limit " + MAX_OPEN + "); close one first");
             }
             talk = begin(peer, false);
         } finally {
             lock.unlock();
         }
         try {
-            if (!sender.test(peer, talk.opening()))
-                throw new ChatException(Reason.BROKE, "there is no link to " + peer);
+            if (!sender.test(peer, talk.opening())) throw new ChatException(Reason.BROKE, "not connected to " + peer);
             await(peer, talk.answered);
         } catch (ChatException | InterruptedException e) {
             end(talk);
@@ -289,8 +289,7 @@ public final class PrivateLinks {
         try {
             answer.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new ChatException(
-                    Reason.UNCONFIRMED, peer + " has not answered within " + PATIENCE.toSeconds() + " s");
+            throw new ChatException(Reason.UNCONFIRMED, peer + " did not answer within " + PATIENCE.toSeconds() + " s");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ChatException failed) throw failed;
             throw new IllegalStateException(e.getCause());

@@ -28,6 +28,7 @@ import dev.fileswarm.agent.cli.command.download.WhyCommand;
 import dev.fileswarm.agent.cli.command.help.CompletionCommand;
 import dev.fileswarm.agent.cli.command.help.HelpCommand;
 import dev.fileswarm.agent.cli.command.help.LauncherWord;
+import dev.fileswarm.agent.cli.command.help.VersionCommand;
 import dev.fileswarm.agent.cli.command.people.BlockCommand;
 import dev.fileswarm.agent.cli.command.people.BlocksCommand;
 import dev.fileswarm.agent.cli.command.people.BroadcastCommand;
@@ -114,6 +115,7 @@ final class Commands {
             UntagCommand.class,
             UpdateCommand.class,
             VerifyCommand.class,
+            VersionCommand.class,
             VersionsCommand.class,
             WhoCommand.class,
             WhyCommand.class,
@@ -154,7 +156,8 @@ final class Commands {
             boolean isAlias = !name.equals(declarationOf(type).name());
             if (!isAlias) add(root, type, invocation);
         });
-        for (LauncherWord other : LauncherWord.values()) root.addSubcommand(other.word(), other.commandLine(arguments));
+        for (LauncherWord other : LauncherWord.available())
+            root.addSubcommand(other.word(), other.commandLine(arguments));
     }
 
     private static void add(CommandLine root, Class<? extends Command> type, Invocation invocation) {

@@ -20,7 +20,7 @@ final class Fileswarm implements Program {
     @Override
     public Set<String> commandsAndLauncherWords() {
         Set<String> words = new TreeSet<>(commands());
-        for (LauncherWord word : LauncherWord.values()) words.add(word.word());
+        for (LauncherWord word : LauncherWord.available()) words.add(word.word());
         return words;
     }
 

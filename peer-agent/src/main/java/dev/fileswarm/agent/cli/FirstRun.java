@@ -42,8 +42,7 @@ final class FirstRun {
         if (new Invocation(surroundings, options).trackers().isNamed()) return true;
         String here = TrackerAddress.DEFAULT.url();
         while (true) {
-            Optional<String> link =
-                    surroundings.answers().ask("Which tracker? (its join link or address; blank: " + here + ") ");
+            Optional<String> link = surroundings.answers().ask("Join link or tracker address [" + here + "]: ");
             if (link.isEmpty()) return false;
             if (run("join", link.get().isEmpty() ? here : link.get())) return true;
         }
@@ -51,7 +50,7 @@ final class FirstRun {
 
     private boolean askName() {
         while (true) {
-            Optional<String> name = surroundings.answers().ask("Under which name? (blank: none) ");
+            Optional<String> name = surroundings.answers().ask("Your name (Enter to cancel): ");
             if (name.isEmpty() || name.get().isEmpty()) return false;
             if (run("register", name.get())) return true;
         }

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.account.JoinThen;
 import dev.fileswarm.agent.cli.command.help.HelpJson;
+import dev.fileswarm.agent.cli.command.help.HelpText;
+import dev.fileswarm.agent.cli.command.help.Overview;
 import dev.fileswarm.agent.cli.failure.ErrorPrinter;
 import dev.fileswarm.agent.cli.output.JsonLine;
 import dev.fileswarm.agent.cli.output.LogLines;
@@ -20,30 +22,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The command line's entry. */
 @CommandLine.Command(
         name = "fileswarm",
-        description =
-                "Finds, shares and fetches files: the tracker knows who has what, the bytes go from peer to peer.",
-        synopsisSubcommandLabel = "COMMAND",
+        description = "Share files and folders directly between the machines in your network.",
         footer = {
-            "",
-            "Examples:",
-            "  fileswarm register alice       take a name at the tracker",
-            "  fileswarm list                 which files there are",
-            "  fileswarm help get             what a command does, with examples",
-            "",
-            "Exit status: 0 ok, 1 failed, 2 usage, 3 not found, 4 not allowed, 5 no peers, 6 integrity,",
-            "  130 interrupted, 141 nobody reads the answer, 143 ended by a signal"
+            "0 success, 1 failure, 2 usage error, 3 not found, 4 not allowed, 5 no peers, 6 integrity error,",
+            "130 interrupted, 141 broken pipe, 143 terminated"
         })
 public final class Main extends GlobalOptions implements Runnable {
     @Option(
             names = {"-V", "--version"},
-            description = "Print the version.")
+            description = "Show the version.")
     boolean version;
+
+    @Spec
+    CommandSpec spec;
 
     private final Surroundings surroundings;
 
@@ -82,6 +80,7 @@ public final class Main extends GlobalOptions implements Runnable {
         Main main = new Main(surroundings);
         CommandLine commandLine = new CommandLine(main);
         Commands.ALL.addTo(commandLine, new Invocation(surroundings, main), arguments);
+        HelpText.install(commandLine, Screen.ofOut(surroundings));
         ErrorPrinter errors = new ErrorPrinter(surroundings, main, arguments);
         return commandLine
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -91,12 +90,8 @@ public final class Main extends GlobalOptions implements Runnable {
                 .registerConverter(Long.class, Arguments::longNumber)
                 .setOut(new java.io.PrintWriter(surroundings.out(), true))
                 .setErr(new java.io.PrintWriter(surroundings.err(), true))
-                .setColorScheme(CommandLine.Help.defaultColorScheme(
-                        Screen.ofOut(surroundings).hasColour() ? Ansi.ON : Ansi.OFF))
                 .setAbbreviatedOptionsAllowed(false)
                 .setExpandAtFiles(false) // names and texts may begin with @
-                .setUsageHelpWidth(100)
-                .setUsageHelpLongOptionsMaxWidth(30)
                 .setExecutionStrategy(parsed -> run(parsed, main, surroundings))
                 .setParameterExceptionHandler(errors::usage)
                 .setExecutionExceptionHandler((failure, command, result) -> errors.failure(failure));
@@ -141,14 +136,16 @@ public final class Main extends GlobalOptions implements Runnable {
                                 : "fileswarm " + Program.version());
     }
 
-    /** No command given. */
+    /** No command given. A terminal gets the overview before the error. */
     @Override
     public void run() {
         if (version) {
             printVersion(surroundings, json);
             return;
         }
-        throw CommandFailure.usage(
-                "no command given", "fileswarm help lists the commands, fileswarm shell opens a prompt");
+        if (surroundings.errIsTerminal() && !json && !quiet) {
+            surroundings.err().println(Overview.brief(spec, Screen.ofErr(surroundings)));
+        }
+        throw CommandFailure.usage("no command given", surroundings.errIsTerminal() ? null : "fileswarm help");
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -44,16 +44,16 @@ public final class Demo implements AutoCloseable {
 
     private final String launcher;
     private final Path folder;
-    private final Consumer<String> lines;
+    private final BiConsumer<String, String> lines;
     private final List<DemoProcess> processes = new ArrayList<>();
     private final Map<String, AgentService> agents = new TreeMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
      * @param launcher path of the {@code fileswarm} launcher
-     * @param lines takes what there is to say, line by line
+     * @param lines takes the padded label and the text of each line
      */
-    public Demo(String launcher, Consumer<String> lines) throws IOException {
+    public Demo(String launcher, BiConsumer<String, String> lines) throws IOException {
         this.launcher = launcher;
         this.lines = lines;
         this.folder = Files.createTempDirectory("fileswarm-demo-");
@@ -143,7 +143,7 @@ public final class Demo implements AutoCloseable {
             say(holder, "holds chunks " + first + " to " + (end - 1));
         }
         for (FetchReport report : together(fetches)) {
-            if (report.complete()) throw new DemoFailure("a holder got more than its third");
+            if (report.complete()) throw new DemoFailure("a peer received more than a third of the file");
         }
         agents.remove(ORIGIN).stop();
         say(ORIGIN, "had the whole file, gave each of them a third, and has left");
@@ -186,7 +186,7 @@ public final class Demo implements AutoCloseable {
     }
 
     private void say(String what, String text) {
-        lines.accept(String.format("  %-11s %s", what, text));
+        lines.accept(String.format("  %-11s ", what), text);
     }
 
     /** Ends every process and removes every file of the demonstration. */

@@ -38,6 +38,7 @@ final class DemoProcess implements AutoCloseable {
         builder.environment().put("FILESWARM_HOME", home.toString());
         builder.environment().put("FILESWARM_NO_BUILD", "1");
         builder.environment().remove("FILESWARM_TRACKER");
+        builder.environment().remove("FILESWARM_MONGODB_URI");
         Process process = builder.start();
         process.getOutputStream().close();
         return new DemoProcess(name, process, log);
@@ -61,8 +62,8 @@ final class DemoProcess implements AutoCloseable {
             if (!alive || System.nanoTime() > deadlineNanos) {
                 String said = Files.readString(log).strip();
                 throw new DemoFailure(name
-                        + (alive ? " took too long to start" : " ended at once")
-                        + (said.isEmpty() ? ", and said nothing" : "; it said:\n" + said));
+                        + (alive ? " did not start in time" : " exited during start-up")
+                        + (said.isEmpty() ? " and printed nothing" : "; its output:\n" + said));
             }
             Thread.sleep(POLL_MILLIS);
         }

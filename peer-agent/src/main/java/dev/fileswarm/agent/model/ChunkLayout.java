@@ -179,7 +179,7 @@ public record ChunkLayout(long sizeBytes, Kind kind, long parameter) {
         }
         if (ceilDiv(sizeBytes, chunkBytes) > MAX_CHUNKS) {
             throw new IllegalArgumentException("chunks of " + chunkBytes + " bytes make "
-                    + ceilDiv(sizeBytes, chunkBytes) + " of them; at most " + MAX_CHUNKS
+                    + ceilDiv(sizeBytes, chunkBytes) + " chunks; at most " + MAX_CHUNKS
                     + " are allowed, so use at least " + ceilDiv(sizeBytes, MAX_CHUNKS) + " bytes");
         }
         requireCountableBlocks(chunkBytes);
@@ -191,11 +191,11 @@ public record ChunkLayout(long sizeBytes, Kind kind, long parameter) {
 
     private static void requireChunkCount(long sizeBytes, long count) {
         if (count < 1 || count > MAX_CHUNKS) {
-            throw new IllegalArgumentException(count + " chunks are outside 1 to " + MAX_CHUNKS);
+            throw new IllegalArgumentException("chunk count " + count + " is outside 1 to " + MAX_CHUNKS);
         }
         if (count > sizeBytes) {
             throw new IllegalArgumentException(
-                    "a content of " + Count.of(sizeBytes, "byte") + " cannot be cut into " + Count.of(count, "chunk"));
+                    "cannot split " + Count.of(sizeBytes, "byte") + " into " + Count.of(count, "chunk"));
         }
         requireCountableBlocks(ceilDiv(sizeBytes, count));
         if (countsLikeStandard(sizeBytes, count)) {

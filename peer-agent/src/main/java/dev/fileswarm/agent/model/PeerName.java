@@ -19,13 +19,13 @@ public final class PeerName implements Comparable<PeerName> {
     public PeerName(String value) {
         if (!value.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,31}")) {
             throw new IllegalArgumentException(
-                    "not a peer name: 1 to 32 letters, digits, \".\", \"_\" or \"-\", the first a letter or digit");
+                    "not a peer name: use 1 to 32 letters, digits, \".\", \"_\" or \"-\", starting with a letter or digit");
         }
         this.value = value;
         this.lowerCase = value.toLowerCase(Locale.ROOT);
         this.hash = lowerCase.hashCode();
         if (RESERVED.contains(lowerCase)) {
-            throw new IllegalArgumentException("\"" + value + "\" is a word of the program; choose another name");
+            throw new IllegalArgumentException("\"" + value + "\" is reserved; choose another name");
         }
     }
 

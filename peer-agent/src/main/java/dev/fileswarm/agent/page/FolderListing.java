@@ -67,11 +67,11 @@ record FolderListing(String path, String parent, List<Entry> entries, boolean is
         try {
             Path folder = Path.of(path).normalize();
             if (folder.isAbsolute() && Files.isDirectory(folder)) return folder;
-            if (folder.isAbsolute()) throw refused("there is no folder " + folder, "");
+            if (folder.isAbsolute()) throw refused("no such folder: " + folder, "");
         } catch (InvalidPathException e) {
             // told below
         }
-        throw refused("\"" + path + "\" is no whole path", "begin it with /");
+        throw refused("\"" + path + "\" is not an absolute path", "start it with /");
     }
 
     private static AgentException refused(String message, String advice) {
@@ -79,7 +79,7 @@ record FolderListing(String path, String parent, List<Entry> entries, boolean is
     }
 
     private static AgentException unreadable(Path folder, IOException e) {
-        String why = e instanceof AccessDeniedException ? "this user may not read it" : e.getMessage();
-        return refused(folder + " cannot be read: " + why, "");
+        String why = e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
+        return refused("cannot read " + folder + ": " + why, "");
     }
 }

@@ -54,7 +54,7 @@ final class PageRoutes {
                 SESSIONS,
                 LocalCalls.answer(context -> sessions.open(
                                 LocalCalls.body(context, String.class), AccessCheck.tokenOf(context))
-                        .orElseThrow(() -> new UnauthorizedResponse("this link was used before, or is too old"))));
+                        .orElseThrow(() -> new UnauthorizedResponse("this link has expired or was already used"))));
         routes.get("/api/page/now", LocalCalls.answer(context -> now(service)));
         routes.get("/api/page/people", LocalCalls.answer(context -> people(service)));
         routes.get("/api/page/folder", LocalCalls.answer(context -> FolderListing.of(context.queryParam("path"))));
@@ -83,7 +83,7 @@ final class PageRoutes {
 
     private static List<String> why(AgentService service, String file)
             throws AgentException, IOException, InterruptedException {
-        if (file == null) throw new BadRequestResponse("which file?");
+        if (file == null) throw new BadRequestResponse("missing parameter: file");
         return service.downloads().why(List.of(file)).stream()
                 .flatMap(report -> BoundLines.of(report).stream())
                 .toList();

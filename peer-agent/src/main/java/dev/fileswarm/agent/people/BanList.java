@@ -59,7 +59,7 @@ public final class BanList {
             try {
                 read(newVersion);
             } catch (TrackerException e) {
-                log.info("the list of bans is read at the next heartbeat: {}", e.getMessage());
+                log.info("cannot read the ban list; retrying at the next heartbeat: {}", e.getMessage());
             } finally {
                 isReading.set(false);
             }

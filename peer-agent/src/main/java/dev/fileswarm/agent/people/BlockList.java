@@ -103,8 +103,7 @@ public final class BlockList {
     /** Blocks a peer: here at once, and at the tracker, now or when it is back. */
     Blocked block(PeerName name) throws AgentException {
         if (name.equals(self)) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE, ProblemCode.YOURSELF, "nobody can block themselves", "");
+            throw new AgentException(AgentException.Kind.USAGE, ProblemCode.YOURSELF, "you cannot block yourself", "");
         }
         changing.lock();
         try {
@@ -112,8 +111,8 @@ public final class BlockList {
                 throw new AgentException(
                         AgentException.Kind.FAILED,
                         ProblemCode.ALREADY_BLOCKED,
-                        name + " is blocked already",
-                        "fileswarm blocks lists them, fileswarm unblock " + name + " ends it");
+                        name + " is already blocked",
+                        "to remove the block: fileswarm unblock " + name);
             }
             Entry former = entries.get(name);
             keep(new Entry(name.value(), clock.now(), State.NEW));
@@ -123,7 +122,7 @@ public final class BlockList {
             } catch (TrackerException e) {
                 if (e.isPassing()) {
                     comparison.missed(e);
-                    log.info("the tracker hears that {} is blocked when it is back: {}", name, e.getMessage());
+                    log.info("blocked {} locally; the tracker will be updated later: {}", name, e.getMessage());
                     return entries.get(name).shown();
                 }
                 if (former == null) drop(name);
@@ -149,7 +148,7 @@ public final class BlockList {
                 if (!e.isPassing()) throw TrackerProblems.of(e);
                 if (!wasBlocked) throw notBlocked(name);
                 comparison.missed(e);
-                log.info("the tracker hears that {} is not blocked any more when it is back: {}", name, e.getMessage());
+                log.info("unblocked {} locally; the tracker will be updated later: {}", name, e.getMessage());
             }
         } finally {
             changing.unlock();
@@ -183,7 +182,7 @@ public final class BlockList {
             tellBlocked(name);
         } catch (TrackerProblemException e) {
             if (!e.is(ProblemCode.UNKNOWN_PEER)) throw e;
-            log.info("the tracker knows no {}; the block holds here", name);
+            log.info("the tracker does not know {}; the block applies locally", name);
         }
     }
 
@@ -237,6 +236,6 @@ public final class BlockList {
                 AgentException.Kind.NOT_FOUND,
                 ProblemCode.NOT_BLOCKED,
                 name + " is not blocked",
-                "fileswarm blocks lists who is");
+                "list blocked peers: fileswarm blocks");
     }
 }

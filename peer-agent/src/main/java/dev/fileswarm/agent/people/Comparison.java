@@ -55,11 +55,11 @@ public final class Comparison {
         try {
             work.run();
         } catch (TrackerException e) {
-            log.info("{}s are compared with the tracker's when it is back: {}", what, e.getMessage());
+            log.info("cannot sync {}s with the tracker; retrying later: {}", what, e.getMessage());
             notBeforeNanos = System.nanoTime() + PAUSE_NANOS;
             missed(e);
         } catch (IllegalStateException e) { // the agent ends, and its store is closed
-            log.debug("{}s are not compared any more: {}", what, e.getMessage());
+            log.debug("stopped syncing {}s: {}", what, e.getMessage());
         }
     }
 }

@@ -113,9 +113,9 @@ final class InboxKeeper implements AutoCloseable {
                 hasMore = page.next() != null;
             }
         } catch (TrackerException e) {
-            log.info("the inbox is read again later: {}", e.getMessage());
+            log.info("cannot read the inbox; retrying later: {}", e.getMessage());
         } catch (UncheckedIOException e) {
-            log.warn("messages stay at the tracker, as they cannot be kept here: {}", e.getMessage());
+            log.warn("cannot store messages, so they remain at the tracker: {}", e.getMessage());
         } finally {
             looked.countDown();
         }

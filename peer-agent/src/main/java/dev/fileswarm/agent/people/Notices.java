@@ -82,7 +82,7 @@ public final class Notices implements AutoCloseable {
             if (isEnding) return;
             addAll(List.of(notice), Map.of(), List.of());
         } catch (UncheckedIOException e) {
-            log.warn("a notice could not be kept: {}", e.getMessage());
+            log.warn("cannot store a notice: {}", e.getMessage());
             publish(List.of(new NoticeEntry(++lastNumber, clock.now(), notice)));
         } finally {
             adding.unlock();
@@ -118,7 +118,7 @@ public final class Notices implements AutoCloseable {
             isWriteDue = false;
             if (!isEnding) backlog.writeWith(Map.of(), List.of());
         } catch (UncheckedIOException e) {
-            log.warn("notices could not be kept: {}", e.getMessage());
+            log.warn("cannot store notices: {}", e.getMessage());
         } finally {
             adding.unlock();
         }
@@ -338,7 +338,7 @@ public final class Notices implements AutoCloseable {
             unread.put(entry.number(), entry);
             if (entry.notice().isTalk()) unreadTalk++;
         } catch (JacksonException e) {
-            log.warn("a notice that another version kept cannot be read and is left where it is: {}", key);
+            log.warn("skipping a notice stored by another version: {}", key);
         }
     }
 

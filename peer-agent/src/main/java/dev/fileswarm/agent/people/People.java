@@ -130,7 +130,7 @@ public final class People implements PeopleService, AutoCloseable {
     @Override
     public void follow(NoticeListener listener) throws IOException, InterruptedException {
         notices.follow(listener);
-        throw new IOException("the agent has ended");
+        throw new IOException("the agent has stopped");
     }
 
     @Override
@@ -144,7 +144,10 @@ public final class People implements PeopleService, AutoCloseable {
         PeerName peer = name(to);
         if (peer.equals(self)) {
             throw new AgentException(
-                    AgentException.Kind.USAGE, ProblemCode.YOURSELF, "that is yourself", "fileswarm who shows others");
+                    AgentException.Kind.USAGE,
+                    ProblemCode.YOURSELF,
+                    "you cannot message yourself",
+                    "list the other peers: fileswarm who");
         }
         requireText(text);
         String id = UUID.randomUUID().toString();
@@ -230,8 +233,8 @@ public final class People implements PeopleService, AutoCloseable {
             throw new AgentException(
                     AgentException.Kind.USAGE,
                     ProblemCode.NAME_INVALID,
-                    "\"" + text + "\" is no name of a peer: " + e.getMessage(),
-                    "fileswarm who shows who is here");
+                    "invalid name \"" + text + "\": " + e.getMessage(),
+                    "list the peers: fileswarm who");
         }
     }
 
@@ -241,15 +244,15 @@ public final class People implements PeopleService, AutoCloseable {
             throw new AgentException(
                     AgentException.Kind.USAGE,
                     ProblemCode.EMPTY_MESSAGE,
-                    "there is no text to send",
-                    "give some words");
+                    "the message is empty",
+                    "add the text to send");
         }
         int length = text.codePointCount(0, text.length());
         if (length > PeopleClient.MAX_TEXT_LENGTH) {
             throw new AgentException(
                     AgentException.Kind.USAGE,
                     ProblemCode.MESSAGE_TOO_LONG,
-                    "the text has " + length + " characters; at most " + PeopleClient.MAX_TEXT_LENGTH + " are allowed",
+                    "the message is too long (" + length + " characters, limit " + PeopleClient.MAX_TEXT_LENGTH + ")",
                     "send it in parts, or offer it as a file");
         }
     }

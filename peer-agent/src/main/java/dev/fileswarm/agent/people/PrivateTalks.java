@@ -61,7 +61,10 @@ final class PrivateTalks implements PoolListener, ChatListener {
     void start(PeerName peer) throws AgentException, InterruptedException {
         if (peer.equals(self)) {
             throw new AgentException(
-                    AgentException.Kind.USAGE, ProblemCode.YOURSELF, "that is yourself", "fileswarm who shows others");
+                    AgentException.Kind.USAGE,
+                    ProblemCode.YOURSELF,
+                    "you cannot message yourself",
+                    "list the other peers: fileswarm who");
         }
         if (blocks.isBlocked(peer)) {
             throw new AgentException(
@@ -70,7 +73,7 @@ final class PrivateTalks implements PoolListener, ChatListener {
                     "you have blocked " + peer,
                     "fileswarm unblock " + peer);
         }
-        if (links.isOpen(peer)) throw problem(peer, ChatException.Reason.ALREADY_OPEN, "it is open already");
+        if (links.isOpen(peer)) throw problem(peer, ChatException.Reason.ALREADY_OPEN, "it is already open");
         PeerName linked = link(peer);
         talk(linked, () -> links.open(linked));
     }
@@ -141,8 +144,8 @@ final class PrivateTalks implements PoolListener, ChatListener {
             throw new AgentException(
                     AgentException.Kind.NO_PEERS,
                     "peer-unreachable",
-                    peer + " is at the tracker without an agent that could be reached",
-                    "fileswarm message " + peer + " TEXT goes by the tracker");
+                    peer + " has no reachable agent",
+                    "send it through the tracker: fileswarm message " + peer + " TEXT");
         }
         try {
             return pool.connect(peer, found.get().key(), addresses).name();
@@ -168,19 +171,19 @@ final class PrivateTalks implements PoolListener, ChatListener {
         return switch (e.reason()) {
             case BLOCKED ->
                 new AgentException(
-                        AgentException.Kind.NOT_ALLOWED, ProblemCode.BLOCKED, peer + " does not want to talk", "");
+                        AgentException.Kind.NOT_ALLOWED, ProblemCode.BLOCKED, peer + " refused the private link", "");
             case KEY_CHANGED, CREDENTIAL ->
                 new AgentException(
                         AgentException.Kind.INTEGRITY,
                         "peer-untrusted",
-                        peer + " cannot be trusted: " + e.getMessage(),
+                        "cannot verify " + peer + ": " + e.getMessage(),
                         "compare keys: fileswarm fingerprint " + peer);
             default ->
                 new AgentException(
                         AgentException.Kind.NO_PEERS,
                         "peer-unreachable",
-                        peer + " cannot be reached: " + e.getMessage(),
-                        "fileswarm message " + peer + " TEXT goes by the tracker");
+                        "cannot reach " + peer + ": " + e.getMessage(),
+                        "send it through the tracker: fileswarm message " + peer + " TEXT");
         };
     }
 
@@ -200,26 +203,23 @@ final class PrivateTalks implements PoolListener, ChatListener {
         return switch (reason) {
             case NONE_OPEN ->
                 new AgentException(
-                        AgentException.Kind.NOT_FOUND,
-                        "no-private-link",
-                        message,
-                        "fileswarm private start " + peer + " opens one");
+                        AgentException.Kind.NOT_FOUND, "no-private-link", message, "fileswarm private start " + peer);
             case ALREADY_OPEN ->
                 new AgentException(
                         AgentException.Kind.FAILED,
                         "already-open",
-                        "the private link to " + peer + " is open already",
+                        "the private link to " + peer + " is already open",
                         "fileswarm private say " + peer + " TEXT");
             case REFUSED -> new AgentException(AgentException.Kind.NOT_ALLOWED, "private-link-refused", message, "");
             case UNCONFIRMED ->
                 new AgentException(
-                        AgentException.Kind.FAILED, "not-confirmed", message, "it may still arrive; ask, or wait");
+                        AgentException.Kind.FAILED,
+                        "not-confirmed",
+                        message,
+                        "wait before resending, because the message may still arrive");
             case BROKE ->
                 new AgentException(
-                        AgentException.Kind.FAILED,
-                        "private-link-broke",
-                        message,
-                        "fileswarm private start " + peer + " opens it again");
+                        AgentException.Kind.FAILED, "private-link-broke", message, "fileswarm private start " + peer);
         };
     }
 }

@@ -108,7 +108,7 @@ final class TableKeeper implements AutoCloseable {
         try {
             return file.read().map(seen -> seen.owners(content)).orElse(List.of());
         } catch (IOException | IllegalArgumentException e) {
-            log.warn("the table as last seen is of no use: {}", e.getMessage());
+            log.warn("cannot read the cached file list: {}", e.getMessage());
             return List.of();
         }
     }
@@ -207,7 +207,7 @@ final class TableKeeper implements AutoCloseable {
             isDirty = true;
         } catch (TrackerException e) {
             isReadPutOff = true;
-            log.debug("the table is read when the tracker is back: {}", e.getMessage());
+            log.debug("cannot read the file list; retrying later: {}", e.getMessage());
         }
     }
 
@@ -221,7 +221,7 @@ final class TableKeeper implements AutoCloseable {
             // written at the end, which has come
         } catch (IOException e) {
             isDirty = true;
-            log.warn("the table could not be kept: {}", e.getMessage());
+            log.warn("cannot save the file list: {}", e.getMessage());
         }
     }
 }

@@ -11,12 +11,9 @@ import java.util.function.Predicate;
  */
 public final class OldWords {
     private static final String OVER_UDP =
-            "is spoken among peers alone here: they move a file's pieces and ask again for lost "
-                    + "ones by themselves. \"get FILE --transport udp\" fetches over UDP, \"offer FILE\" gives";
-
+            "is not needed, because peers use UDP automatically; to force it: get FILE --transport udp";
     private static final String NOTHING_ASKS =
-            "answers a download that asks whether to go on (\"get FILE --confirm-at 50%\"), "
-                    + "and none asks right now. \"resume FILE\" goes on with a paused one";
+            "only answers the question of \"get --confirm-at\"; to continue a paused download: resume FILE";
 
     private static final List<Row> ROWS = List.of(
             renamed("REG", "NAME", "register"),

@@ -12,7 +12,8 @@ public final class Shell {
     private static final Set<String> ENDINGS = Set.of("quit", "exit");
 
     /** Words for what runs until it is stopped. */
-    public static final Set<String> OUTSIDE = Set.of("tracker", "store", "build", "demo", "peer", "seed", "shell");
+    public static final Set<String> OUTSIDE =
+            Set.of("tracker", "store", "build", "package", "install", "demo", "peer", "seed", "shell");
 
     private static final Set<String> CONSENTS = Set.of("y", "yes");
     private static final Set<String> REFUSALS = Set.of("n", "no");

@@ -21,7 +21,7 @@ final class SignIn {
 
     private boolean askTracker() {
         while (true) {
-            String answer = ask("Which tracker? (its join link or address; blank: " + HERE + ") ");
+            String answer = ask("Join link or tracker address [" + HERE + "]: ");
             if (answer == null) return false;
             if (host.run(List.of("join", answer.isEmpty() ? HERE : answer)) == 0) return true;
         }
@@ -30,9 +30,10 @@ final class SignIn {
     /** A name that is taken or none can be answered with another. */
     private void askName() {
         String known = host.name().orElse("");
-        String blank = known.isEmpty() ? "blank: look around without one" : "blank: " + known;
+        String question =
+                known.isEmpty() ? "Your name (Enter to skip): " : "Your name (Ctrl-C to skip) [" + known + "]: ";
         while (true) {
-            String answer = ask("Under which name? (" + blank + ", Ctrl-C: none) ");
+            String answer = ask(question);
             if (answer == null || (answer.isEmpty() && known.isEmpty())) return;
             if (host.run(List.of("register", answer.isEmpty() ? known : answer)) == 0) return;
         }

@@ -75,7 +75,7 @@ public final class TerminalConsole implements ShellConsole {
                 .build();
         history.open(reader, historyFile);
         TerminalConsole console = new TerminalConsole(terminal, reader, history);
-        console.tellUnkept("what is typed here is not kept");
+        console.tellUnkept("history will not be saved");
         return console;
     }
 
@@ -171,7 +171,7 @@ public final class TerminalConsole implements ShellConsole {
         showProgress(List.of());
         boolean wasKept = history.problem().isEmpty();
         history.save();
-        if (wasKept) tellUnkept("what was typed here was not kept");
+        if (wasKept) tellUnkept("cannot save the history");
         try {
             terminal.close();
         } catch (IOException e) {

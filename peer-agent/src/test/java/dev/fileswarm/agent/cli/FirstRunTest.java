@@ -21,9 +21,9 @@ class FirstRunTest {
             var ran = fileswarm.run("update", "--tcp-port", "7001");
 
             assertThat(ran.err())
-                    .contains("Which tracker?")
-                    .contains("Under which name?")
-                    .contains("cannot be a name");
+                    .contains("Join link or tracker address")
+                    .contains("Your name")
+                    .contains("invalid name");
             assertThat(ran.out()).contains("registered as anna").contains("others reach anna");
             assertThat(ran.status()).isZero();
         }
@@ -39,7 +39,7 @@ class FirstRunTest {
 
             var ran = fileswarm.run("update", "--tcp-port", "7001");
 
-            assertThat(ran.err()).doesNotContain("Which tracker?").contains("fileswarm register ");
+            assertThat(ran.err()).doesNotContain("Join link or tracker address").contains("fileswarm register ");
             assertThat(ran.status()).isEqualTo(4);
         }
     }
@@ -52,13 +52,13 @@ class FirstRunTest {
                     .typing("anna\n");
 
             assertThat(fileswarm.run("update", "--tcp-port", "7001").err())
-                    .doesNotContain("Under which name?")
+                    .doesNotContain("Your name")
                     .contains("try: fileswarm register ");
             assertThat(fileswarm
                             .onTerminal()
                             .run("update", "--tcp-port", "7001", "--json")
                             .err())
-                    .doesNotContain("Under which name?");
+                    .doesNotContain("Your name");
         }
     }
 
@@ -85,9 +85,7 @@ class FirstRunTest {
         var ran = new CommandLineRunner(folder).run("proceed");
 
         assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.err())
-                .contains("answers a download that asks whether to go on")
-                .doesNotContain("did you mean");
+        assertThat(ran.err()).contains("only answers the question").doesNotContain("did you mean");
     }
 
     @Test
@@ -95,10 +93,10 @@ class FirstRunTest {
         var ran = new CommandLineRunner(folder).run("whoelse");
 
         assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.err()).contains("older program").contains("fileswarm who");
+        assertThat(ran.err()).contains("unknown command").contains("fileswarm who");
         assertThat(new CommandLineRunner(folder)
                         .run("--json", "download", "my film.mkv", "3")
                         .err())
-                .contains("here it is: fileswarm get 'my film.mkv' --chunks 3;");
+                .contains("fileswarm get 'my film.mkv' --chunks 3");
     }
 }

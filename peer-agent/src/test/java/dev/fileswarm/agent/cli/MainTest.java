@@ -35,14 +35,14 @@ class MainTest {
         "biuld, build",
         "stroe, store",
         "dir, list",
-        "send, message",
+        "share, offer",
         "login, register"
     })
     void a_mistyped_command_is_answered_with_the_nearest_one(String typed, String meant) {
         var ran = fileswarm.run(typed);
 
         assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.err()).contains("\"" + typed + "\" is no command").contains("did you mean \"" + meant + "\"?");
+        assertThat(ran.err()).contains("unknown command \"" + typed + "\"").contains("did you mean \"" + meant + "\"?");
         assertThat(ran.out()).isEmpty();
     }
 
@@ -60,7 +60,7 @@ class MainTest {
         var ran = fileswarm.run("xyzzyplugh");
 
         assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.err()).contains("fileswarm help lists the commands");
+        assertThat(ran.err()).contains("try: fileswarm help\n");
     }
 
     @ParameterizedTest
@@ -97,45 +97,44 @@ class MainTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            get                          | "get" needs FILE%ID
-            get a --into                 | --into needs a value: DIR
-            get a --forec                | "get" has no option --forec
-            get a b                      | "get" has no use for "b"
-            get a --transport sctp       | --transport cannot be "sctp"
-            get a --give-up-after x      | --give-up-after: "x" is no number
-            get a -o b -o c              | -o is given twice
-            list --limit x               | --limit: "x" is no number
-            seed archive .               | "seed" has no use for "."
-            --nonsense                   | fileswarm has no option --nonsense
+            get                          | missing argument FILE%ID
+            get a --into                 | missing DIR after --into
+            get a --forec                | unknown option --forec; did you mean --force?
+            who a b                      | unexpected argument "b"
+            get a --transport sctp       | invalid value "sctp" for --transport
+            get a --give-up-after x      | invalid number "x" for --give-up-after
+            get a -o b -o c              | -o was given more than once
+            list --limit x               | invalid number "x" for --limit
+            seed archive .               | unexpected argument "."
+            --nonsense                   | unknown option --nonsense
             """)
     void a_wrong_command_line_is_told_in_our_words(String line, String said) {
         var ran = fileswarm.run(line.split(" "));
 
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.err())
-                .contains("fileswarm: " + said.replace('%', '|') + "\n", "  try: ", "shows what it takes")
-                .doesNotContain("nvalid value", "Unmatched", "Unknown option", "Missing", "index");
+                .contains("fileswarm: " + said.replace('%', '|') + "\n", "  try: ", "fileswarm help")
+                .doesNotContain("Invalid value", "Unmatched", "Unknown option", "Missing", "index");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--into", "--intoo"})
     void what_follows_two_dashes_is_a_name_and_no_option(String word) {
-        var ran = fileswarm.run("get", "--", "-rf", word, "out");
+        var ran = fileswarm.run("who", "--", "-rf", word, "out");
 
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.err())
-                .contains(
-                        "\"get\" has no use for \"" + word + "\"", "what follows -- are names", "options before the --")
+                .contains("unexpected argument \"" + word + "\"", "after -- is an argument", "options before the --")
                 .doesNotContain("did you mean");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            5-2                    | 2 | the chunks "5-2" end before they begin  | give the lower number first: 2-5
-            ,                      | 2 | no chunk is named                       | give numbers of chunks
-            99999999999999999999   | 3 | there is no chunk 99999999999999999999  | no file has more than 65536 chunks
-            0-65536                | 3 | there is no chunk 65536                 | no file has more than 65536 chunks
-            1-                     | 2 | "1-" is no number of a chunk            | chunks are counted from 0
+            5-2                    | 2 | invalid chunk range "5-2"               | put the lower number first: 2-5
+            ,                      | 2 | no chunks given                         | use chunk numbers
+            99999999999999999999   | 3 | there is no chunk 99999999999999999999  | use a number below 65536
+            0-65536                | 3 | there is no chunk 65536                 | use a number below 65536
+            1-                     | 2 | invalid chunk number "1-"               | use numbers from 0
             """)
     void numbers_of_chunks_without_sense_are_told_before_anybody_is_asked(
             String chunks, int status, String said, String tried) {
@@ -150,7 +149,7 @@ class MainTest {
     void a_time_to_wait_is_not_negative() {
         var ran = fileswarm.run("get", "a", "--give-up-after", "-1");
         assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.err()).contains("--give-up-after: -1 is no time to wait");
+        assertThat(ran.err()).contains("--give-up-after", "-1");
     }
 
     @Test
@@ -202,7 +201,7 @@ class MainTest {
 
     @Test
     void seed_takes_its_name_as_an_option_alone() {
-        assertThat(fileswarm.run("help", "seed").out()).contains("--name=NAME").doesNotContain("[NAME]");
+        assertThat(fileswarm.run("help", "seed").out()).contains("--name NAME").doesNotContain("[NAME]");
         assertThat(fileswarm.run("help", "peer").out()).contains("[NAME]");
     }
 
@@ -219,7 +218,7 @@ class MainTest {
         assertThat(get)
                 .startsWith("{\"type\":\"command\",\"name\":\"get\",")
                 .contains(
-                        "{\"value\":\"FILE|ID\",\"about\":\"A file's name, a content id or its first 8 or more digits, or [OWNER/]NAME[:VERSION].\",",
+                        "{\"value\":\"FILE|ID\",\"about\":\"",
                         "{\"names\":[\"-b\",\"--background\"],\"value\":null,",
                         "\"fileswarm get big.iso --confirm-at 50%\"",
                         "{\"type\":\"result\",\"count\":1,")

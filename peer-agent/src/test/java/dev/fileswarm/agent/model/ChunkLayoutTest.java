@@ -119,7 +119,8 @@ class ChunkLayoutTest {
 
     @Test
     void impossible_cuts_are_refused() {
-        assertThatThrownBy(() -> ChunkLayout.ofChunkCount(9, 10)).hasMessageContaining("cannot be cut into 10 chunks");
+        assertThatThrownBy(() -> ChunkLayout.ofChunkCount(9, 10))
+                .hasMessageContaining("cannot split 9 bytes into 10 chunks");
         assertThatThrownBy(() -> ChunkLayout.ofChunkCount(GIB, 65_537)).hasMessageContaining("65537 chunks");
         assertThatThrownBy(() -> ChunkLayout.ofChunkCount(GIB, 0)).hasMessageContaining("0 chunks");
         assertThatThrownBy(() -> ChunkLayout.ofChunkSize(GIB, 0)).hasMessageContaining("chunk size 0");

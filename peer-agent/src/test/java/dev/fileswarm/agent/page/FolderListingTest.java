@@ -37,6 +37,6 @@ class FolderListingTest {
                 .hasMessageContaining("there is no folder");
         assertThatThrownBy(() -> FolderListing.of("gone"))
                 .isInstanceOf(AgentException.class)
-                .hasMessageContaining("is no whole path");
+                .hasMessageContaining("is not an absolute path");
     }
 }

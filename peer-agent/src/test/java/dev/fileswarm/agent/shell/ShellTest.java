@@ -221,7 +221,7 @@ class ShellTest {
                         List.of("register", "taken"),
                         List.of("register", "anna"),
                         List.of("logout"));
-        assertThat(console.asked.getLast()).startsWith("Under which name?");
+        assertThat(console.asked.getLast()).startsWith("Your name");
     }
 
     @Test

@@ -17,6 +17,6 @@ public final class TextArguments {
         String text = String.join(" ", words);
         if (!text.isBlank()) return text;
         throw new CommandFailure(
-                ExitStatus.USAGE, ProblemCode.EMPTY_MESSAGE, "there is no text to send", null, "give some words");
+                ExitStatus.USAGE, ProblemCode.EMPTY_MESSAGE, "the message is empty", null, "add the text to send");
     }
 }

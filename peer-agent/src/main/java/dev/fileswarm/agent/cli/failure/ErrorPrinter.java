@@ -10,14 +10,9 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.cli.values.NearestWord;
-import dev.fileswarm.agent.shell.OldWords;
-import dev.fileswarm.agent.shell.ShellLine;
-import dev.fileswarm.agent.text.Printable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -47,32 +42,13 @@ public final class ErrorPrinter {
         boolean isRoot = command.getParent() == null;
         if (isRoot && exception instanceof UnmatchedArgumentException) {
             String word = GlobalOptions.commandWord(arguments);
-            if (word != null && !surroundings.program().commands().contains(word)) return print(unknownCommand(word));
+            if (word != null && !surroundings.program().commands().contains(word)) {
+                return print(
+                        UnknownCommand.of(arguments.subList(arguments.indexOf(word), arguments.size()), surroundings));
+            }
         }
         String help = isRoot ? "fileswarm help" : "fileswarm help " + command.getCommandName();
-        return print(UsageFailures.of(exception, arguments, help + " shows what it takes"));
-    }
-
-    private CommandFailure unknownCommand(String word) {
-        return switch (OldWords.meaningOf(
-                ShellLine.ofWords(arguments.subList(arguments.indexOf(word), arguments.size())))) {
-            case OldWords.Run old ->
-                CommandFailure.usage(
-                        "\"" + Printable.of(word) + "\" is a word of an older program",
-                        "here it is: fileswarm "
-                                + old.arguments().stream().map(Advice::quoted).collect(Collectors.joining(" "))
-                                + "; in \"fileswarm shell\" the old word works too");
-            case OldWords.Explained explained ->
-                CommandFailure.usage(Printable.of(explained.why()), "fileswarm help lists the commands");
-            case null -> noCommand(word);
-        };
-    }
-
-    private CommandFailure noCommand(String word) {
-        String nearest = NearestWord.toCommand(word, surroundings.program().commandsAndLauncherWords());
-        return CommandFailure.usage(
-                "\"" + Printable.of(word) + "\" is no command",
-                nearest == null ? "fileswarm help lists the commands" : "did you mean \"" + nearest + "\"?");
+        return print(UsageFailures.of(exception, arguments, help));
     }
 
     private int print(CommandFailure failure) {

@@ -45,20 +45,20 @@ public final class Failures {
     private static CommandFailure ofEndedAgent() {
         return CommandFailure.failed(
                 "agent-ended",
-                "the agent of this home ended before it had answered",
-                "it was stopped, or killed",
-                "give the command again; the agent's log is in the home's log folder");
+                "the agent exited before it answered",
+                "it was stopped or killed",
+                "run the command again; if it fails again: fileswarm doctor");
     }
 
     private static CommandFailure unexpected(Exception exception, Surroundings surroundings, GlobalOptions options) {
         String logged;
         try {
             Path log = FailureLog.append(Home.choose(surroundings, options.home, options.as), exception);
-            logged = "the details are in " + log;
+            logged = "see the stack trace in " + log;
         } catch (IOException | RuntimeException e) {
-            logged = "the details could not be written down: " + e.getMessage();
+            logged = "run the command again (the stack trace could not be saved: " + e.getMessage() + ")";
         }
         String why = exception.getMessage() == null ? exception.getClass().getSimpleName() : exception.getMessage();
-        return CommandFailure.failed("internal", "something went wrong that should not have", why, logged);
+        return CommandFailure.failed("internal", "internal error", why, logged);
     }
 }

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 
 /** Says what a failed call to the tracker means for a person, and what to try. */
 final class TrackerFailures {
+    private static final String JOIN = "get the join link from the tracker's operator, then run: fileswarm join 'LINK'";
+
     private TrackerFailures() {}
 
     static CommandFailure of(TrackerException failure, Surroundings surroundings, GlobalOptions options) {
@@ -24,18 +26,13 @@ final class TrackerFailures {
             case TrackerProblemException problem -> ofProblem(problem);
             case TrackerUnreachableException gone -> ofUnreachable(gone, new Invocation(surroundings, options));
             case TrackerUntrustedException untrusted ->
-                new CommandFailure(
-                        ExitStatus.INTEGRITY,
-                        "tracker-untrusted",
-                        untrusted.getMessage(),
-                        null,
-                        "ask whoever runs the tracker for its join link, and give it to: fileswarm join LINK");
+                new CommandFailure(ExitStatus.INTEGRITY, "tracker-untrusted", untrusted.getMessage(), null, JOIN);
             case UnreadableAnswerException odd ->
                 CommandFailure.failed(
                         "not-a-tracker",
                         odd.getMessage(),
-                        "something else may listen there, or its version does not fit",
-                        "give the address or link that the tracker printed; fileswarm paths shows which is used here");
+                        "another service may use that address, or the tracker's version is incompatible",
+                        "use the address that the tracker printed; see the current one: fileswarm paths");
         };
     }
 
@@ -49,11 +46,10 @@ final class TrackerFailures {
 
     private static String advice(TrackerUnreachableException gone, Invocation invocation) {
         String cached = Files.exists(invocation.home().tableFile())
-                ? "; fileswarm list --cached shows the files as last seen"
+                ? "; see the last known files: fileswarm list --cached"
                 : "";
         if (!invocation.trackers().isNamed())
-            return "fileswarm tracker starts one here; for another machine's: fileswarm join 'LINK', with what it printed"
-                    + cached;
+            return "join one: fileswarm join 'LINK'; or start one: fileswarm tracker" + cached;
         return gone.whatToCheck() + cached;
     }
 
@@ -73,17 +69,17 @@ final class TrackerFailures {
     private static CommandFailure ofNoInterface() {
         return CommandFailure.failed(
                 "not-a-tracker",
-                "what answers there is not the interface of a tracker",
-                "the port for a tracker's health answers like that, and so may a tracker of another version",
-                "give the address that the tracker printed behind \"listening on\"");
+                "the server at that address is not a tracker",
+                "it may be a tracker's management port, or an incompatible version",
+                "use the address that the tracker printed after \"listening on\"");
     }
 
     private static CommandFailure ofWrongSecret() {
         return CommandFailure.notAllowed(
                 ProblemCode.JOIN_SECRET_WRONG,
-                "the secret in the join link is not this tracker's",
-                "the link was of another tracker, or of this one before its data were made anew",
-                "ask whoever runs the tracker for its join link, and give it to: fileswarm join LINK");
+                "the tracker rejected the secret in the join link",
+                "the link is for another tracker, or this tracker's data was reset",
+                JOIN);
     }
 
     private static ExitStatus statusOf(TrackerProblemException problem) {
@@ -104,16 +100,17 @@ final class TrackerFailures {
     private static String advice(TrackerProblemException problem) {
         return switch (problem.code()) {
             case ProblemCode.NOT_SIGNED_IN, ProblemCode.TOKEN_EXPIRED -> "fileswarm register NAME";
-            case ProblemCode.NAME_TAKEN -> "choose another name; it is yours only with the key that it was taken with";
+            case ProblemCode.NAME_TAKEN -> "choose another name: fileswarm register NAME";
             case ProblemCode.BAD_SIGNATURE ->
-                "the name belongs to another key: choose another name, or bring the old key back";
-            case ProblemCode.JOIN_SECRET_REQUIRED -> "fileswarm join LINK, with the link that the tracker printed";
-            case ProblemCode.UNKNOWN_PEER -> "fileswarm who shows who is here";
-            case ProblemCode.BANNED -> "ask whoever runs the tracker";
+                "restore the key that owns this name, or choose another: fileswarm register NAME";
+            case ProblemCode.JOIN_SECRET_REQUIRED -> JOIN;
+            case ProblemCode.UNKNOWN_PEER -> "list the peers: fileswarm who";
+            case ProblemCode.BANNED -> "contact the tracker's operator";
             case ProblemCode.TOO_MANY ->
-                "try again in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second");
-            case ProblemCode.STORE_UNAVAILABLE -> "try again in a moment; the tracker's log says what its store does";
-            case ProblemCode.HOST_NOT_VERIFIED -> "check that the agent runs, and that the port is forwarded to it";
+                "retry in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second");
+            case ProblemCode.STORE_UNAVAILABLE -> "retry in a moment; if it persists, check the tracker's log";
+            case ProblemCode.HOST_NOT_VERIFIED ->
+                "check that the agent runs and that its port is forwarded: fileswarm doctor";
             default -> null;
         };
     }

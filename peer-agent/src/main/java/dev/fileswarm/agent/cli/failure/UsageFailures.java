@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli.failure;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.NearestWord;
+import dev.fileswarm.agent.cli.values.Synopsis;
+import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.text.Printable;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,32 +30,36 @@ final class UsageFailures {
             case UnmatchedArgumentException unmatched -> unmatched(unmatched, arguments, help);
             case MissingParameterException missing -> missing(missing, help);
             case OverwrittenOptionException twice ->
-                failure(label(twice.getOverwritten()) + " is given twice", null, help);
+                failure(label(twice.getOverwritten()) + " was given more than once", null, help);
             case ParameterException wrong when wrong.getArgSpec() != null -> wrongValue(wrong, help);
-            default -> failure("the command line cannot be read", exception.getMessage(), help);
+            default -> failure("invalid command line", exception.getMessage(), help);
         };
     }
 
     private static CommandFailure unmatched(UnmatchedArgumentException unmatched, List<String> arguments, String help) {
         List<String> words = unmatched.getUnmatched();
         String first = words.isEmpty() ? "" : words.getFirst();
-        String command = command(unmatched.getCommandLine());
-        if (first.isEmpty()) return empty("an argument of " + command, help);
+        if (first.isEmpty()) return empty("an argument", help);
         if (unmatched.isUnknownOption() && isBehindTheOptions(first, arguments))
             return failure(
-                    command + " has no use for \"" + first + "\"",
-                    "what follows -- are names, and it has all its arguments already",
-                    "put options before the --; " + help);
+                    "unexpected argument \"" + first + "\"",
+                    "everything after -- is an argument",
+                    "put options before the --");
         if (!unmatched.isUnknownOption())
             return failure(
-                    command + " has no use for \"" + first + "\"",
-                    "it has all its arguments already",
-                    "put a name with blanks in quotes; " + help);
-        String nearest = NearestWord.to(first.split("=", 2)[0], options(unmatched.getCommandLine()));
+                    "unexpected argument \"" + first + "\"",
+                    usage(unmatched.getCommandLine()),
+                    unmatched
+                                    .getCommandLine()
+                                    .getCommandSpec()
+                                    .positionalParameters()
+                                    .isEmpty()
+                            ? help
+                            : "quote names that contain spaces, or see: " + help);
+        String option = first.split("=", 2)[0];
+        String nearest = NearestWord.to(option, options(unmatched.getCommandLine()));
         return failure(
-                command + " has no option " + first,
-                null,
-                nearest == null ? help : "did you mean " + nearest + "? " + help);
+                "unknown option " + option + (nearest == null ? "" : "; did you mean " + nearest + "?"), null, help);
     }
 
     /** A {@code --} ends the options. */
@@ -63,15 +69,18 @@ final class UsageFailures {
     }
 
     private static CommandFailure empty(String what, String help) {
-        return failure(what + " is empty", "a variable of your shell may have no value", help);
+        return failure(what + " is empty", "a shell variable may be unset", help);
     }
 
     private static CommandFailure missing(MissingParameterException missing, String help) {
         List<ArgSpec> lacking = missing.getMissing();
         if (lacking.size() == 1 && lacking.getFirst() instanceof OptionSpec option)
-            return failure(option.longestName() + " needs a value: " + option.paramLabel(), null, help);
+            return failure("missing " + option.paramLabel() + " after " + option.longestName(), null, help);
         List<String> labels = lacking.stream().map(UsageFailures::label).toList();
-        return failure(command(missing.getCommandLine()) + " needs " + String.join(" and ", labels), null, help);
+        return failure(
+                "missing " + Count.named(labels.size(), "argument") + " " + String.join(" and ", labels),
+                usage(missing.getCommandLine()),
+                help);
     }
 
     private static CommandFailure wrongValue(ParameterException wrong, String help) {
@@ -83,13 +92,13 @@ final class UsageFailures {
                     .map(value -> value.toString().toLowerCase(java.util.Locale.ROOT))
                     .toList();
             return failure(
-                    label + " cannot be \"" + wrong.getValue() + "\"",
-                    "it is one of " + String.join(", ", values),
+                    "invalid value \"" + wrong.getValue() + "\" for " + label,
+                    "the choices are " + String.join(", ", values),
                     help);
         }
         if (wrong.getCause() instanceof TypeConversionException unreadable)
-            return failure(label + ": " + unreadable.getMessage(), null, help);
-        return failure(label + " cannot be used like this", wrong.getMessage(), help);
+            return failure(unreadable.getMessage() + " for " + label, null, help);
+        return failure("invalid use of " + label, wrong.getMessage(), help);
     }
 
     private static String label(ArgSpec argument) {
@@ -103,8 +112,8 @@ final class UsageFailures {
                 .toList();
     }
 
-    private static String command(CommandLine command) {
-        return command.getParent() == null ? "fileswarm" : "\"" + command.getCommandName() + "\"";
+    private static String usage(CommandLine command) {
+        return command.getParent() == null ? null : "the form is " + Synopsis.of(command.getCommandSpec());
     }
 
     private static CommandFailure failure(String message, String why, String whatToTry) {

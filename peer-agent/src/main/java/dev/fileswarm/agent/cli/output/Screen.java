@@ -29,8 +29,8 @@ public final class Screen {
         return new Screen(surroundings, surroundings.errIsTerminal());
     }
 
-    public boolean hasColour() {
-        return hasColour;
+    public boolean isTerminal() {
+        return isTerminal;
     }
 
     /** The current width; {@link Integer#MAX_VALUE} unless this is a terminal. */

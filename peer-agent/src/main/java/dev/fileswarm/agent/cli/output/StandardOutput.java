@@ -47,7 +47,6 @@ public final class StandardOutput extends OutputStream {
 
     private void requireWritten() throws IOException {
         if (!out.checkError()) return; // flushes, too
-        throw new IOException(
-                ProcessOutput.isReaderGone(out) ? "whoever read it has gone" : ProcessOutput.whyNotWritten(out));
+        throw new IOException(ProcessOutput.isReaderGone(out) ? "broken pipe" : ProcessOutput.whyNotWritten(out));
     }
 }

@@ -65,13 +65,10 @@ public final class CommandFailure extends RuntimeException {
     public static CommandFailure ofDisk(FileSystemException disk) {
         String file = String.valueOf(disk.getFile());
         return switch (disk) {
-            case NoSuchFileException _ -> notFound("no-such-file", "there is no file " + file, "check the path");
+            case NoSuchFileException _ -> notFound("no-such-file", "no such file: " + file, "check the path");
             case AccessDeniedException _ ->
                 notAllowed(
-                        "file-access",
-                        "the file " + file + " may not be opened",
-                        "this user has no permission",
-                        "check who owns it");
+                        "file-access", "cannot open " + file, "permission denied", "check its owner and permissions");
             default -> ofAgent(DiskProblems.of(StoreException.of(disk, "use", Path.of(file))));
         };
     }

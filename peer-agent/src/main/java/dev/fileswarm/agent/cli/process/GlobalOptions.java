@@ -16,14 +16,14 @@ public class GlobalOptions {
             names = "--home",
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
-            description = "Folder of identity, settings and store (FILESWARM_HOME, else ~/.fileswarm).")
+            description = "Folder for the key, settings and state (default: FILESWARM_HOME, then ~/.fileswarm).")
     public Path home;
 
     @Option(
             names = "--as",
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
-            description = "Act as one of several identities below the home folder.")
+            description = "Use another identity in the same home folder.")
     public String as;
 
     @Option(
@@ -31,27 +31,24 @@ public class GlobalOptions {
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
             description =
-                    "Tracker to use, this once (FILESWARM_TRACKER, else config.toml, else http://127.0.0.1:8420); "
-                            + "several with commas.")
+                    "Trackers for this command, comma-separated (default: FILESWARM_TRACKER, then config.toml, then "
+                            + "http://127.0.0.1:8420).")
     public String tracker;
 
-    @Option(
-            names = "--json",
-            scope = ScopeType.INHERIT,
-            description = "Print JSON lines, the last one {\"type\":\"result\",...}; errors too, on stderr.")
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON lines, on stdout and stderr.")
     public boolean json;
 
     @Option(
             names = {"-q", "--quiet"},
             scope = ScopeType.INHERIT,
-            description = "Print data and errors only.")
+            description = "Print only results, warnings and errors.")
     public boolean quiet;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Show what a command does, with examples.")
+            description = "Show help for a command.")
     boolean help;
 
     /** The options as they would be typed, for another command with the same ones. */
@@ -79,5 +76,16 @@ public class GlobalOptions {
             if (VALUE_OPTIONS.contains(argument)) i++;
         }
         return null;
+    }
+
+    /** The arguments without {@code --home}, {@code --as}, {@code --tracker} and their values. */
+    public static List<String> withoutValueOptions(List<String> arguments) {
+        List<String> kept = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            if (VALUE_OPTIONS.contains(argument)) i++;
+            else if (!VALUE_OPTIONS.contains(argument.split("=", 2)[0])) kept.add(argument);
+        }
+        return kept;
     }
 }

@@ -51,14 +51,13 @@ public final class ProcessOutput extends PrintStream {
 
     /** What to tell where an answer did not get out. */
     public static CommandFailure notWritten(PrintStream stream) {
-        return CommandFailure.failed(
-                "output-closed", "the answer could not be written to standard output", whyNotWritten(stream), null);
+        return CommandFailure.failed("output-closed", "cannot write to standard output", whyNotWritten(stream), null);
     }
 
     /** Why something could not be written, for people. */
     public static String whyNotWritten(PrintStream stream) {
         String known = stream instanceof ProcessOutput output ? output.noting.why : null;
-        return known == null ? "whoever reads it has gone, or the disk that it goes to is full" : known;
+        return known == null ? "the pipe is closed or the disk is full" : known;
     }
 
     private static final class Noting extends FilterOutputStream {

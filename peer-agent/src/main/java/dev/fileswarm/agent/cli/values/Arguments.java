@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.values;
 
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine.TypeConversionException;
@@ -14,14 +15,14 @@ public final class Arguments {
         } catch (InvalidPathException e) {
             // said below
         }
-        throw new TypeConversionException("\"" + text + "\" is no path");
+        throw new TypeConversionException("invalid path \"" + text + "\"");
     }
 
     public static Long longNumber(String text) {
         try {
             return Long.valueOf(text.strip());
         } catch (NumberFormatException e) {
-            throw new TypeConversionException("\"" + text + "\" is no number");
+            throw new TypeConversionException("invalid number \"" + text + "\"");
         }
     }
 
@@ -29,7 +30,12 @@ public final class Arguments {
         try {
             return Integer.valueOf(text.strip());
         } catch (NumberFormatException e) {
-            throw new TypeConversionException("\"" + text + "\" is no number");
+            throw new TypeConversionException("invalid number \"" + text + "\"");
         }
+    }
+
+    /** Fails unless the value of {@code --limit} is positive. */
+    public static void requireLimit(int limit) {
+        if (limit < 1) throw CommandFailure.usage("invalid value " + limit + " for --limit", "use 1 or more");
     }
 }

@@ -42,7 +42,7 @@ public final class ChunkNumbers {
                 .filter(part -> !part.isBlank())
                 .map(part -> range(part.strip()))
                 .toList();
-        if (ranges.isEmpty()) throw CommandFailure.usage("no chunk is named", "give numbers of chunks, such as 0 2 3");
+        if (ranges.isEmpty()) throw CommandFailure.usage("no chunks given", "use chunk numbers such as 0,2,3");
         return ranges;
     }
 
@@ -50,24 +50,20 @@ public final class ChunkNumbers {
         Matcher matcher = NUMBERS.matcher(part);
         if (!matcher.matches()) {
             throw CommandFailure.usage(
-                    "\"" + part + "\" is no number of a chunk",
-                    "chunks are counted from 0; give numbers such as 0,2,3 or 5-9");
+                    "invalid chunk number \"" + part + "\"", "use numbers from 0, such as 0,2,3 or 5-9");
         }
         int first = number(matcher.group(1));
         int last = matcher.group(2) == null ? first : number(matcher.group(2));
         if (first <= last) return new Range(first, last);
         throw CommandFailure.usage(
-                "the chunks \"" + part + "\" end before they begin",
-                "give the lower number first: " + last + "-" + first);
+                "invalid chunk range \"" + part + "\"", "put the lower number first: " + last + "-" + first);
     }
 
     private static int number(String digits) {
         BigInteger number = new BigInteger(digits);
         if (number.compareTo(BigInteger.valueOf(ChunkLayout.MAX_CHUNKS)) < 0) return number.intValue();
         throw CommandFailure.notFound(
-                "no-such-chunk",
-                "there is no chunk " + digits,
-                "no file has more than " + ChunkLayout.MAX_CHUNKS + " chunks, which are counted from 0");
+                "no-such-chunk", "there is no chunk " + digits, "use a number below " + ChunkLayout.MAX_CHUNKS);
     }
 
     private static void requireChunk(int number, ContentId content) {
@@ -76,6 +72,6 @@ public final class ChunkNumbers {
         throw CommandFailure.notFound(
                 "no-such-chunk",
                 "there is no chunk " + number,
-                count == 0 ? "the file is empty and has no chunks" : "the file has the chunks 0 to " + (count - 1));
+                count == 0 ? "the file is empty and has no chunks" : "the file has chunks 0 to " + (count - 1));
     }
 }

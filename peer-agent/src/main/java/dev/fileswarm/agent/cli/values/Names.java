@@ -15,9 +15,9 @@ public final class Names {
             throw new CommandFailure(
                     ExitStatus.USAGE,
                     "name-invalid",
-                    "\"" + text + "\" cannot be a name",
+                    "invalid name \"" + text + "\"",
                     e.getMessage(),
-                    "choose a name such as alice or lab-7");
+                    "use a name such as alice or lab-7");
         }
     }
 }

@@ -14,13 +14,10 @@ public final class PathPatterns {
     @Option(
             names = "--include",
             paramLabel = "GLOB",
-            description = "Only matching paths of an artifact (.gitignore syntax; repeatable).")
+            description = "Select only matching paths of an artifact (.gitignore syntax, repeatable).")
     List<String> include = new ArrayList<>();
 
-    @Option(
-            names = "--exclude",
-            paramLabel = "GLOB",
-            description = "Leave out matching paths of an artifact (repeatable).")
+    @Option(names = "--exclude", paramLabel = "GLOB", description = "Skip matching paths of an artifact (repeatable).")
     List<String> exclude = new ArrayList<>();
 
     public List<String> include() {

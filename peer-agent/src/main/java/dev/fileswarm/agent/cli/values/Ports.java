@@ -17,7 +17,7 @@ public final class Ports {
     /** Refuses a port given on the command line that is outside the allowed range; null is no port and passes. */
     public static void require(String option, Integer port) {
         if (port != null && !isAllowed(port)) {
-            throw CommandFailure.usage(option + " " + port + " is no port for a peer", "give " + RULE);
+            throw CommandFailure.usage("invalid port " + port + " for " + option, "use " + RULE);
         }
     }
 }

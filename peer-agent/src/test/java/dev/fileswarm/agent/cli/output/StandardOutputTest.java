@@ -54,8 +54,7 @@ class StandardOutputTest {
             int status = CommandLineRunner.PROGRAM.run(
                     surroundings.with(unread, new PrintStream(err, true), surroundings.answers()), List.of("help"));
             assertThat(status).isEqualTo(128 + 13);
-            assertThatThrownBy(() -> new StandardOutput(unread).write(1))
-                    .hasMessageContaining("whoever read it has gone");
+            assertThatThrownBy(() -> new StandardOutput(unread).write(1)).hasMessageContaining("broken pipe");
             int failed = CommandLineRunner.PROGRAM.run(
                     surroundings.with(unread, new PrintStream(err, true), surroundings.answers()),
                     List.of("id", "/no/such/file"));
@@ -82,7 +81,7 @@ class StandardOutputTest {
                     surroundings.with(full, new PrintStream(err, true), surroundings.answers()), List.of("help"));
             assertThat(status).isEqualTo(ExitStatus.FAILED.code());
         }
-        assertThat(err.toString()).contains("could not be written to standard output", "No space left");
+        assertThat(err.toString()).contains("cannot write to standard output", "No space left");
     }
 
     @Test

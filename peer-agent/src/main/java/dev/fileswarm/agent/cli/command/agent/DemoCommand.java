@@ -26,7 +26,7 @@ public final class DemoCommand extends Command {
         if (launcher == null) {
             throw CommandFailure.usage("the demo requires the launcher script", "./fileswarm demo");
         }
-        try (Demo demo = new Demo(launcher, output()::line)) {
+        try (Demo demo = new Demo(launcher, output()::paragraph)) {
             Thread cleanUp = new Thread(() -> closeQuietly(demo), "demo clean-up");
             Runtime.getRuntime().addShutdownHook(cleanUp); // Ctrl-C ends the JVM without coming back here
             boolean identical = demo.run();

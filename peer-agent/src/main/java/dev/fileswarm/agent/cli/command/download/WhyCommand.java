@@ -53,8 +53,8 @@ public final class WhyCommand extends Command {
         String rate = report.bytesPerSecond() == 0 ? "" : ", " + Count.rate(report.bytesPerSecond());
         output().line(report.name() + ": " + percent + " % of " + Sizes.of(report.totalBytes()) + rate);
         String lead = "  ";
-        for (String bound : BoundLines.of(report)) {
-            output().line(lead + invocation().advice().complete(bound));
+        for (String bound : output().isForPerson() ? Bottlenecks.of(report) : BoundLines.of(report)) {
+            output().paragraph(lead, bound);
             lead = "  also: ";
         }
     }

@@ -10,17 +10,18 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "completion",
-        description = "Prints a script that lets bash or zsh complete commands and options.",
+        description = "Print a completion script for bash or zsh",
         footer = {
             "",
-            "source <(fileswarm completion bash) is for one terminal only.",
+            "To enable completion in the current terminal only, run:",
+            "  source <(fileswarm completion bash)",
             "",
             "Examples:",
             "  fileswarm completion bash >> ~/.bashrc",
             "  fileswarm completion zsh >> ~/.zshrc"
         })
 public final class CompletionCommand extends Command {
-    @Parameters(index = "0", paramLabel = "bash|zsh", description = "The shell that it is for.")
+    @Parameters(index = "0", paramLabel = "bash|zsh", description = "Your shell.")
     String shell;
 
     @Override
@@ -30,7 +31,8 @@ public final class CompletionCommand extends Command {
             case "bash" -> CompletionScript.bash(all);
             case "zsh" -> CompletionScript.zsh(all);
             default ->
-                throw CommandFailure.usage("\"" + shell + "\" is neither bash nor zsh", "fileswarm completion bash");
+                throw CommandFailure.usage(
+                        "unsupported shell \"" + shell + "\" (choose bash or zsh)", "fileswarm completion bash");
         };
         output().line(script);
         output().result(Map.of("shell", shell, "script", script));

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -80,8 +79,7 @@ public final class HelpJson {
         return String.join(" ", lines(lines).toList());
     }
 
-    /** Where help texts are formats, a percent sign is written twice in them. */
     private static Stream<String> lines(String[] formats) {
-        return Arrays.stream(formats).map(line -> Ansi.OFF.string(line).replace("%%", "%"));
+        return Arrays.stream(formats).map(HelpPage::plain);
     }
 }

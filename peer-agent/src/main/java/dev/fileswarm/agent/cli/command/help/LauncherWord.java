@@ -13,18 +13,28 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Words that the launcher takes itself, because they run another program: known here for help and for mistyped words. */
 public enum LauncherWord {
     TRACKER(
-            "Runs a tracker, by which the others find each other.",
-            "--allowed-hosts --bind --certificate --data --help --insecure-http --limits --management-bind"
-                    + " --management-port --mongodb --open --port --private-key --trusted-proxies --version",
+            "Run a tracker, which peers use to find each other",
+            "--advertise --allowed-hosts --bind --certificate --data --help --insecure-http --limits --management-bind"
+                    + " --management-port --mongodb --mongodb-file --open --port --private-key --trusted-proxies --version",
             "fileswarm tracker",
             "fileswarm tracker --bind 0.0.0.0",
             "fileswarm tracker --help"),
     STORE(
-            "Runs the tracker's store alone, for several trackers that share it.",
+            "Run the embedded store as a separate process",
             "--data --help --port --version",
             "fileswarm store",
             "fileswarm store --help"),
-    BUILD("Builds both programs again.", "--help", "fileswarm build");
+    BUILD("Rebuild Fileswarm from source", "--help", "fileswarm build"),
+    PACKAGE(
+            "Build the archives and the .deb from source",
+            "--help --no-caches",
+            "fileswarm package",
+            "fileswarm package agent"),
+    INSTALL(
+            "Install Fileswarm from source",
+            "--help --no-caches --prefix",
+            "fileswarm install",
+            "fileswarm install --prefix /opt/tools");
 
     private final String about;
     private final List<String> options;
@@ -35,6 +45,18 @@ public enum LauncherWord {
         this.about = about;
         this.options = List.of(options.split(" "));
         this.examples = List.of(examples);
+    }
+
+    /** The words that work in this installation. The launcher of a package sets {@code fileswarm.package}. */
+    public static List<LauncherWord> available() {
+        boolean isCheckout = System.getProperty("fileswarm.package") == null;
+        return Stream.of(values())
+                .filter(word -> isCheckout || !word.needsCheckout())
+                .toList();
+    }
+
+    private boolean needsCheckout() {
+        return this == BUILD || this == PACKAGE || this == INSTALL;
     }
 
     public String word() {
@@ -74,8 +96,7 @@ public enum LauncherWord {
                 .toList();
         if (!before.isEmpty()) return takesNone(before);
         return CommandFailure.usage(
-                "\"" + word() + "\" is run by the fileswarm launcher, and this is the agent alone",
-                "start the script \"fileswarm\" at the top of the project: ./fileswarm " + word());
+                "\"" + word() + "\" needs the fileswarm launcher", "in the project folder, run: ./fileswarm " + word());
     }
 
     private CommandFailure takesNone(List<String> options) {
@@ -83,10 +104,9 @@ public enum LauncherWord {
                 ExitStatus.USAGE,
                 "usage",
                 Printable.of("\"" + word() + "\" does not take " + String.join(", ", options)),
-                "options of the other commands do not go with it, and its own stand behind it",
-                this == BUILD
-                        ? "fileswarm build"
-                        : "fileswarm " + word() + " --data DIR says where it keeps its data; fileswarm " + word()
-                                + " --help shows all its options");
+                "it takes no global options, and its own options go after its name",
+                needsCheckout()
+                        ? "fileswarm " + word()
+                        : "choose its folder with --data DIR; list its options: fileswarm " + word() + " --help");
     }
 }

@@ -12,23 +12,24 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "block",
-        description = "Blocks a peer: no messages from it, no private links, no chunks, and you look offline to it.",
+        description = "Block a peer",
         footer = {
             "",
-            "The other side is not told. Links to it end at once. While the tracker is away the block holds here already.",
+            "A blocked peer cannot message you or download from you, and sees you as offline. It is not notified.",
+            "The block applies at once, even if the tracker is unreachable.",
             "",
             "Examples:",
             "  fileswarm block bob"
         })
 public final class BlockCommand extends Command {
-    @Parameters(index = "0", paramLabel = "NAME", description = "Whom.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Peer to block.")
     String name;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Blocked blocked = NamedPeer.people(invocation(), name).block(name);
         output().done(blocked.name() + " is blocked");
-        if (blocked.pending()) output().note("the tracker is away; it is told when it is back");
+        if (blocked.pending()) output().note("the tracker is unreachable; it will be updated when it is back");
         output().result(RecordFields.of(blocked));
         return ExitStatus.OK;
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "blocks",
-        description = "Lists whom this peer has blocked.",
+        description = "List blocked peers",
         footer = {"", "Examples:", "  fileswarm blocks"})
 public final class BlocksCommand extends Command {
     @Override

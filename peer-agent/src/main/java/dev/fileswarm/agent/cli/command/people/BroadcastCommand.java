@@ -14,16 +14,16 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "broadcast",
-        description = "Sends a text to everybody online.",
+        description = "Send a message to everyone online",
         footer = {
             "",
-            "Says how many did not get it because they have blocked you, without names.",
+            "Peers that have blocked you do not receive it. A warning gives their number.",
             "",
             "Examples:",
             "  fileswarm broadcast lunch is ready"
         })
 public final class BroadcastCommand extends Command implements TextArguments.TakesText {
-    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "What to say.")
+    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "The message.")
     List<String> text;
 
     @Override
@@ -32,8 +32,7 @@ public final class BroadcastCommand extends Command implements TextArguments.Tak
         BroadcastReport report = agent().people().broadcast(said);
         output().done("sent to " + Count.of(report.recipients(), "peer"));
         if (report.withheld() > 0) {
-            output().warn(report.withheld() + " did not get it, as "
-                    + (report.withheld() == 1 ? "that peer has" : "those peers have") + " blocked you");
+            output().warn("not delivered to " + Count.of(report.withheld(), "peer") + " that blocked you");
         }
         output().result(RecordFields.of(report));
         return ExitStatus.OK;

@@ -14,22 +14,21 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "inbox",
-        description =
-                "Shows messages, broadcasts, private texts and lost offers that were not read yet; they are read then.",
+        description = "Show unread messages",
         footer = {
             "",
-            "The agent of this home takes and keeps them; where none runs, one is started in the background.",
+            "Also shows files that are no longer shared. Everything shown is marked as read. Starts the agent if needed.",
             "",
             "Examples:",
             "  fileswarm inbox",
-            "  fileswarm inbox --follow         and those that come, until Ctrl-C",
-            "  fileswarm inbox --all            who came and went, links and uploads too"
+            "  fileswarm inbox --follow",
+            "  fileswarm inbox --all"
         })
 public final class InboxCommand extends Command {
-    @Option(names = "--follow", description = "Go on with what comes, until Ctrl-C.")
+    @Option(names = "--follow", description = "Wait for new messages until Ctrl-C.")
     boolean follow;
 
-    @Option(names = "--all", description = "Also notices: who came and went, links, uploads.")
+    @Option(names = "--all", description = "Include notices about peers, the tracker and uploads.")
     boolean all;
 
     private int count;
@@ -39,7 +38,7 @@ public final class InboxCommand extends Command {
         PeopleService people = agent().people();
         if (follow) new NoticeFollower(people).follow(entry -> show(people, entry));
         for (NoticeEntry entry : people.unread()) show(people, entry);
-        if (count == 0) output().note("nothing new");
+        if (count == 0) output().note("no unread messages");
         output().result(Map.of("count", count));
         return ExitStatus.OK;
     }

@@ -13,20 +13,20 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "message",
-        description = "Sends a text to a peer; the tracker keeps it until that peer has it.",
+        description = "Send a message to a peer",
         footer = {
             "",
-            "Needs no quotes but what your shell wants. Options stand before NAME. Where no agent runs yet, one is started",
-            "in the background, which takes the answers.",
+            "The tracker stores the message until it is delivered. Put options before NAME. Starts the agent if",
+            "needed, to receive replies.",
             "",
             "Examples:",
-            "  fileswarm message bob the film is there now"
+            "  fileswarm message bob the build is ready"
         })
 public final class MessageCommand extends Command implements TextArguments.TakesText {
-    @Parameters(index = "0", paramLabel = "NAME", description = "To whom.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The recipient.")
     String name;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "TEXT", description = "What to say.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "TEXT", description = "The message.")
     List<String> text;
 
     @Override

@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "private",
-        description = "Talks to a peer on a private link: encrypted, straight to it, past the tracker.",
+        description = "Chat with a peer over a direct, encrypted link",
         footer = {
             "",
-            "A text counts as said when the other side has kept it. The link goes on while the tracker is away. What the",
-            "other side says is in \"fileswarm inbox\". \"private NAME TEXT\" says it too. Options stand before all words.",
+            "Messages are encrypted and bypass the tracker. Sending succeeds once the peer has stored the message.",
+            "Replies appear in \"fileswarm inbox\". Put options before the action.",
             "",
             "Examples:",
             "  fileswarm private start bob",
@@ -41,19 +41,19 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     /** What may come first. */
     public static final String WORDS = "start|say|stop|list";
 
-    @Parameters(index = "0", paramLabel = WORDS, description = "What to do; without, the text is said.")
+    @Parameters(index = "0", paramLabel = WORDS, description = "The action (default: say).")
     String what;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "With whom.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The peer.")
     String name;
 
-    @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "What to say.")
+    @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "The message.")
     List<String> text = List.of();
 
     @Override
     public Optional<Question> lacks() {
-        Question whom = new Question("Whom? (a peer's name)", "", true);
-        Question said = new Question("Which text?", "", true);
+        Question whom = new Question("Peer name:", "", true);
+        Question said = new Question("Message:", "", true);
         Question lacking = switch (what.toLowerCase(Locale.ROOT)) {
             case "start", "stop" -> name == null ? whom : null;
             case "say" -> name == null ? whom : text.isEmpty() ? said : null;
@@ -68,8 +68,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
         if (what.equalsIgnoreCase("list")) return list();
         if (name == null) {
             throw CommandFailure.usage(
-                    "private " + what + " lacks a name or a text",
-                    "fileswarm private start NAME, fileswarm private NAME TEXT");
+                    "missing peer name or message after \"private " + what + "\"", "fileswarm help private");
         }
         return switch (what.toLowerCase(Locale.ROOT)) {
             case "start" -> {
@@ -94,11 +93,11 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     private ExitStatus say(String peer, List<String> words) throws IOException, AgentException, InterruptedException {
         String said = TextArguments.joined(words);
         NamedPeer.people(invocation(), peer).sayPrivate(peer, said);
-        return done(peer, "said to " + peer);
+        return done(peer, output().wording("sent to " + peer, "said to " + peer));
     }
 
     private ExitStatus list() throws IOException, AgentException {
-        if (name != null) throw CommandFailure.usage("private list takes no name", "fileswarm private list");
+        if (name != null) throw CommandFailure.usage("unexpected argument \"" + name + "\"", "fileswarm private list");
         Optional<AgentService> agent = BackgroundAgent.running(home());
         List<PrivateTalk> talks = agent.isPresent() ? agent.get().people().privateTalks() : List.of();
         Table table = new Table(output(), "private-link", "NAME", "SINCE", "OPENED BY").optional("SINCE");
@@ -120,6 +119,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     private void requireNoText() {
         if (text.isEmpty()) return;
         throw CommandFailure.usage(
-                "private " + what + " takes no text", "fileswarm private say " + name + " TEXT says something");
+                "unexpected argument \"" + text.getFirst() + "\"",
+                "send a message: fileswarm private say " + name + " TEXT");
     }
 }

@@ -10,16 +10,16 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "unblock",
-        description = "Ends a block.",
+        description = "Unblock a peer",
         footer = {"", "Examples:", "  fileswarm unblock bob"})
 public final class UnblockCommand extends Command {
-    @Parameters(index = "0", paramLabel = "NAME", description = "Whose.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Peer to unblock.")
     String name;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         agent().people().unblock(name);
-        output().done(name + " is not blocked any more");
+        output().done(output().wording("unblocked " + name, name + " is not blocked any more"));
         output().result(Map.of("name", name));
         return ExitStatus.OK;
     }

@@ -3,8 +3,8 @@ package dev.fileswarm.agent.cli.command.people;
 import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
-import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.model.PeerName;
@@ -23,16 +23,20 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "who",
-        description = "Shows who is online, or who was within a time, or one peer, online or not.",
+        description = "List the peers that are online",
         footer = {"", "Examples:", "  fileswarm who", "  fileswarm who --since 10m", "  fileswarm who bob --json"})
 public final class WhoCommand extends Command {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "One peer, also when it is offline.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Show only this peer, even if it is offline.")
     String name;
 
     @Option(
             names = "--since",
             paramLabel = "D",
-            description = "Those online within this time: seconds, or such as 90s, 10m, 2h, 3d.")
+            description = "Include peers seen within this duration, such as 90s, 10m or 3d.")
     String since;
 
     @Option(
@@ -44,7 +48,7 @@ public final class WhoCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException {
-        if (limit < 1) throw CommandFailure.usage("--limit " + limit + " is less than 1", "give 1 or more");
+        Arguments.requireLimit(limit);
         Duration within = since == null ? null : Times.parse("--since", since);
         return name == null ? showMany(within) : showOne(Names.parse(name), within);
     }
@@ -61,7 +65,7 @@ public final class WhoCommand extends Command {
             after = page.next();
         } while (after != null && table.size() < limit);
         table.print(within == null ? "nobody is online" : "nobody was online within that time");
-        if (after != null) output().note("there are more peers; --limit N shows more of them");
+        if (after != null) output().note("more peers exist; raise --limit to see them");
         output().result(Map.of("count", table.size(), "cut", after != null));
         return ExitStatus.OK;
     }

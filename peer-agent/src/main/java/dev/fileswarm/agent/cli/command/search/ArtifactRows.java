@@ -52,7 +52,7 @@ final class ArtifactRows {
         found.stream().filter(filter).forEach(version -> add(table, version, Map.of(), version.reference()));
         if (table.size() == 0 && !isRequested) return false;
         table.print("no artifacts");
-        if (found.size() == limit) output.note("there may be more artifacts; --limit N shows more");
+        if (found.size() == limit) output.note("more artifacts may exist; raise --limit to see them");
         output.line("");
         return true;
     }

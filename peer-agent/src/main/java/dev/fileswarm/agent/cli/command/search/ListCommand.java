@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.people.TableFile;
 import dev.fileswarm.agent.service.AgentException;
@@ -26,27 +27,27 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "list",
-        description = "Lists the files that peers online offer, sorted by name: file, owner, address, port, size, id.",
+        description = "List the files that online peers offer",
         footer = {
             "",
-            "Addresses are shown to those who are signed in. Any command takes the id, or its first 8 digits or more.",
+            "Addresses are shown only if you are signed in. Other commands accept the ID in place of a name.",
             "",
             "Examples:",
             "  fileswarm list",
-            "  fileswarm list --all            also of peers that are offline",
-            "  fileswarm list --cached         as last seen, with the tracker away",
+            "  fileswarm list --all",
+            "  fileswarm list --cached",
             "  fileswarm list --json"
         })
 public final class ListCommand extends Command {
-    private static final String MORE = "there are more files; --limit N shows more of them";
+    private static final String MORE = "more files exist; raise --limit to see them";
 
-    @Option(names = "--cached", description = "Show the table as last seen here, without asking the tracker.")
+    @Option(names = "--cached", description = "Show the last known list without contacting the tracker.")
     boolean cached;
 
-    @Option(names = "--artifacts", description = "Also list artifacts; on a terminal they are listed anyway.")
+    @Option(names = "--artifacts", description = "Include artifacts (the default on a terminal).")
     boolean artifacts;
 
-    @Option(names = "--all", description = "Also files of peers that are offline.")
+    @Option(names = "--all", description = "Include the files of offline peers.")
     boolean all;
 
     @Option(
@@ -58,16 +59,19 @@ public final class ListCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException {
-        if (limit < 1) throw CommandFailure.usage("--limit " + limit + " is less than 1", "give 1 or more");
+        Arguments.requireLimit(limit);
         if (cached && artifacts)
-            throw CommandFailure.usage("--cached has no artifacts", "leave out one of the two options");
+            throw CommandFailure.usage("--cached cannot be combined with --artifacts", "remove one of them");
         return cached ? showCached() : showCurrent();
     }
 
     private ExitStatus showCurrent() throws IOException {
         OfferPages.Found found = OfferPages.read(member(), all ? OfferFilter.ALL : OfferFilter.ALL.onlyOnline(), limit);
         boolean hasArtifacts = ArtifactRows.show(this, artifacts, null, null, limit, _ -> true);
-        if (!hasArtifacts || !found.rows().isEmpty()) show(found.rows(), "no files are offered by anybody online");
+        if (!hasArtifacts || !found.rows().isEmpty())
+            show(
+                    found.rows(),
+                    output().wording("no online peer offers any files", "no files are offered by anybody online"));
         keep(found);
         if (found.isCut()) output().note(MORE);
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -83,7 +87,7 @@ public final class ListCommand extends Command {
             replaceKept(found);
         } catch (IOException e) {
             CommandFailure failure = Failures.of(e, surroundings(), invocation().options());
-            output().note("the list is not kept for --cached: " + failure.getMessage());
+            output().note("cannot save the list for --cached: " + failure.getMessage());
         }
     }
 
@@ -98,15 +102,13 @@ public final class ListCommand extends Command {
     private ExitStatus showCached() throws IOException {
         TableFile.Seen seen = fromAgent()
                 .or(this::fromFile)
-                .orElseThrow(() -> CommandFailure.notFound(
-                        "nothing-cached",
-                        "no table was seen here yet",
-                        "fileswarm list asks the tracker and keeps it"));
+                .orElseThrow(() ->
+                        CommandFailure.notFound("nothing-cached", "there is no cached list yet", "fileswarm list"));
         List<FileRow> rows = seen.rows().stream().limit(limit).toList();
         boolean isCut = rows.size() < seen.rows().size();
-        show(rows, "no files were offered by anybody online");
+        show(rows, output().wording("the cached list is empty", "no files were offered by anybody online"));
         if (isCut) output().note(MORE);
-        output().note("as seen at " + Times.local(seen.seenAt()) + " at " + seen.tracker());
+        output().note("cached at " + Times.local(seen.seenAt()) + " from " + seen.tracker());
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("count", rows.size());
         fields.put("cut", isCut);

@@ -14,17 +14,21 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "search-chunk",
-        description = "Tells which peers online hold one or more of the chunks named.",
+        description = "List the online peers that have certain chunks",
         footer = {"", "Examples:", "  fileswarm search-chunk big.iso 0 2 3", "  fileswarm search-chunk 3fa9c1d2 0-7,12"
         })
 public final class SearchChunkCommand extends Command {
     @Parameters(
             index = "0",
             paramLabel = "FILE|ID",
-            description = "A name, a content id, or 8 or more of its first digits.")
+            description = "A file name, a content id, or at least the first 8 digits of one.")
     String file;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "N", description = "Numbers of chunks, counted from 0.")
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "N",
+            description = "Chunk numbers or ranges, starting at 0.")
     List<String> numbers;
 
     @Override

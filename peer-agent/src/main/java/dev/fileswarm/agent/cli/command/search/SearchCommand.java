@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.PeerName;
@@ -23,10 +24,10 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "search",
-        description = "Finds files by the words of their names, also those of peers that are offline.",
+        description = "Search for files by name",
         footer = {
             "",
-            "Each word given must be the beginning of a word of the name; large and small letters are alike.",
+            "Each WORD must match the start of a word in the name, ignoring case and accents. Includes offline peers.",
             "",
             "Examples:",
             "  fileswarm search ubuntu iso",
@@ -34,10 +35,10 @@ import picocli.CommandLine.Parameters;
             "  fileswarm search thesis --online --json"
         })
 public final class SearchCommand extends Command implements Lacking {
-    @Parameters(arity = "0..*", paramLabel = "WORD", description = "Beginnings of words of the name.")
+    @Parameters(arity = "0..*", paramLabel = "WORD", description = "Words or prefixes to search for.")
     List<String> words = List.of();
 
-    @Option(names = "--owner", paramLabel = "NAME", description = "Only files of this peer.")
+    @Option(names = "--owner", paramLabel = "NAME", description = "Only files that this peer offers.")
     String owner;
 
     @Option(names = "--min-size", paramLabel = "SIZE", description = "Only files of at least this size, such as 10MiB.")
@@ -46,10 +47,10 @@ public final class SearchCommand extends Command implements Lacking {
     @Option(names = "--max-size", paramLabel = "SIZE", description = "Only files of at most this size.")
     String maxSize;
 
-    @Option(names = "--artifacts", description = "Also find artifacts; on a terminal they are found anyway.")
+    @Option(names = "--artifacts", description = "Include artifacts (the default on a terminal).")
     boolean artifacts;
 
-    @Option(names = "--online", description = "Only files of peers that are online.")
+    @Option(names = "--online", description = "Only files of online peers.")
     boolean online;
 
     @Option(
@@ -62,15 +63,16 @@ public final class SearchCommand extends Command implements Lacking {
     @Override
     public Optional<Question> lacks() {
         boolean isAnything = words.isEmpty() && owner == null && minSize == null && maxSize == null && !online;
-        return isAnything ? Optional.of(new Question("Which words?", "", true)) : Optional.empty();
+        return isAnything ? Optional.of(new Question("Search for:", "", true)) : Optional.empty();
     }
 
     @Override
     protected ExitStatus run() throws IOException {
-        if (limit < 1) throw CommandFailure.usage("--limit " + limit + " is less than 1", "give 1 or more");
+        Arguments.requireLimit(limit);
         OfferFilter filter = filter();
         if (filter.equals(OfferFilter.ALL)) {
-            throw CommandFailure.usage("nothing to search for", "give a word of the name: fileswarm search report");
+            throw CommandFailure.usage(
+                    "nothing to search for", "fileswarm search WORD; or list everything: fileswarm list --all");
         }
         OfferPages.Found found = OfferPages.read(member(), filter, limit);
         boolean hasArtifacts = ArtifactRows.show(
@@ -78,7 +80,7 @@ public final class SearchCommand extends Command implements Lacking {
         Table table = FileRows.table(output());
         FileRows.addAll(table, found.rows());
         if (!hasArtifacts || table.size() > 0) table.print("no file matches");
-        if (found.isCut()) output().note("there are more files; --limit N shows more of them, further words narrow it");
+        if (found.isCut()) output().note("more files match; add words, or raise --limit");
         output().result(Map.of("count", found.rows().size(), "cut", found.isCut()));
         return ExitStatus.OK;
     }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.model.ContentId;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "search-file",
-        description = "Tells whether a file is available: which peers online hold one or more of its chunks.",
+        description = "List the online peers that have a file",
         footer = {
             "",
             "Examples:",
@@ -33,13 +34,13 @@ public final class SearchFileCommand extends Command {
     @Parameters(
             index = "0",
             paramLabel = "FILE|ID",
-            description = "A name, a content id, or 8 or more of its first digits.")
+            description = "A file name, a content id, or at least the first 8 digits of one.")
     String file;
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "Wait for so long until peers online hold all of it, and fail if they do not.")
+            description = "Wait up to this long for the whole file to be online, or fail.")
     Long wait;
 
     @Override
@@ -55,7 +56,7 @@ public final class SearchFileCommand extends Command {
 
     /** Whoever waits may be there before the file is offered at all. */
     private Holders awaitAll() throws IOException, InterruptedException {
-        if (wait < 0) throw CommandFailure.usage("--wait: " + wait + " is no time to wait", "a number of seconds");
+        if (wait < 0) throw CommandFailure.usage("invalid value " + wait + " for --wait", "use 0 or more seconds");
         long startNanos = System.nanoTime();
         while (true) {
             boolean isLast = System.nanoTime() - startNanos >= TimeUnit.SECONDS.toNanos(wait);
@@ -84,8 +85,8 @@ public final class SearchFileCommand extends Command {
         return new CommandFailure(
                 ExitStatus.NO_PEERS,
                 "not-complete",
-                "peers online do not hold all of " + Printable.escaped(file) + " after " + Count.of(wait, "second"),
+                Printable.escaped(file) + " is still not fully available after " + Count.of(wait, "second"),
                 null,
-                "search-file without --wait shows who has how much");
+                "see what each peer has: fileswarm search-file " + Advice.quoted(file));
     }
 }

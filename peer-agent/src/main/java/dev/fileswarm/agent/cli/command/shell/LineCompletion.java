@@ -59,7 +59,7 @@ final class LineCompletion implements ShellCompletion {
 
     /** Commands; an older program's words only where no command begins as what is typed. */
     private List<Suggestion> commandWords(String word) {
-        List<Suggestion> suggestions = new ArrayList<>(List.of(new Suggestion("quit", "Leaves the shell.", true)));
+        List<Suggestion> suggestions = new ArrayList<>(List.of(new Suggestion("quit", "Exit the shell", true)));
         all().getSubcommands().forEach((name, command) -> {
             String about =
                     String.join(" ", command.getCommandSpec().usageMessage().description());
@@ -68,7 +68,7 @@ final class LineCompletion implements ShellCompletion {
         if (suggestions.stream().anyMatch(own -> own.word().startsWith(word))) return suggestions;
         return OldWords.rows().stream()
                 .filter(row -> !row.here().isEmpty())
-                .map(row -> new Suggestion(row.word(), "the same as " + row.here(), true))
+                .map(row -> new Suggestion(row.word(), "Same as " + row.here(), true))
                 .toList();
     }
 

@@ -52,7 +52,7 @@ final class MissingArguments {
             questions.add(new Question(textOf(argument, command), "", true));
         }
         if (command.equals("get") && !questions.isEmpty()) {
-            questions.add(new Question("Under which new name? (blank: its own)", "-o", false));
+            questions.add(new Question("Save as (Enter to keep its name):", "-o", false));
         }
         return questions;
     }
@@ -60,18 +60,19 @@ final class MissingArguments {
     private static String textOf(ArgSpec argument, String command) {
         String label = argument.paramLabel();
         return switch (label) {
-            case "FILE", "FILE|ID" -> "Which file?";
-            case "REF" -> "Which artifact?";
-            case "PATH" -> "Which folder or file?";
-            case "NAME" -> argument.isOption() || command.equals("register") ? "Which name?" : "Whom? (a peer's name)";
-            case "DIR" -> "Which folder?";
-            case "LINK" -> "Which link?";
-            case "WORD" -> "Which words?";
-            case "TEXT" -> "Which text?";
-            case "CHUNK", "N" -> "Which chunks?";
-            case "D" -> "Within which time? (seconds, or such as 10m)";
-            case PrivateCommand.WORDS -> "What? (start, say, stop, list, or the name of a peer to say something to)";
-            default -> label + "? (" + String.join(" ", argument.description()) + ")";
+            case "FILE", "FILE|ID" -> "File:";
+            case "REF" -> "Artifact:";
+            case "TAG" -> "Tag:";
+            case "PATH" -> "Folder or file:";
+            case "NAME" -> argument.isOption() || command.equals("register") ? "Name:" : "Peer name:";
+            case "DIR" -> "Folder:";
+            case "LINK" -> "Join link:";
+            case "WORD" -> "Search for:";
+            case "TEXT" -> "Message:";
+            case "CHUNK", "N" -> "Chunks:";
+            case "D" -> "Duration (such as 10m):";
+            case PrivateCommand.WORDS -> "Action (start, say, stop, list) or peer name:";
+            default -> label + " (" + String.join(" ", argument.description()) + "):";
         };
     }
 }

@@ -199,10 +199,10 @@ final class ShellAgent implements AutoCloseable {
             boolean isIdle = status.shares() == 0 && status.downloads() == 0;
             if (isIdle && agent.get().stopUnlessNeeded()) return;
             String why = isIdle
-                    ? "a private link is open, or another command uses it"
+                    ? "a private link or another command is using it"
                     : Count.of(status.shares(), "file") + " shared, " + Count.of(status.downloads(), "download")
                             + " running";
-            invocation.output().note("the agent goes on in the background: " + why + "; \"fileswarm stop\" ends it");
+            invocation.output().note("the agent is still running (" + why + "); to stop it: fileswarm stop");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | AgentException e) {

@@ -14,12 +14,11 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "shell",
-        description = "One prompt for everything: commands, messages, and what happens meanwhile.",
+        description = "Open an interactive prompt with live messages",
         footer = {
             "",
-            "Every command works without \"fileswarm\" before it, and so do the words of older programs. Tab completes, the",
-            "arrow keys bring lines back, Ctrl-D or \"quit\" leaves. Without a terminal, commands are read from a pipe, one a",
-            "line; the status is that of the last one that failed.",
+            "Type commands without the program's name. Tab completes, the arrow keys recall history, and Ctrl-D exits.",
+            "From a pipe, it runs one command per line and exits with the status of the last one that failed.",
             "",
             "Examples:",
             "  fileswarm shell",

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.download.DownloadTable;
 import dev.fileswarm.agent.cli.command.download.FetchLines;
+import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
@@ -95,8 +96,8 @@ final class ShellDownloads implements AutoCloseable {
                 agent.downloads().cancel(List.of(path(download).toString()), false);
             }
         } else if (download.problem() != null) {
-            output.warn(download.name() + " stopped: " + download.problem() + "; \"resume " + download.name()
-                    + "\" goes on");
+            output.warn(download.name() + " failed: " + download.problem() + "; to retry: resume "
+                    + Advice.quoted(download.name()));
         }
     }
 

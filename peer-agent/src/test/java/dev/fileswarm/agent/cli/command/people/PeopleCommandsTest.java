@@ -85,7 +85,7 @@ class PeopleCommandsTest {
         CommandLineRunner.Ran sent = anna.run("broadcast", "to", "you", "all");
         assertThat(sent.status()).isZero();
         assertThat(sent.out()).isEqualTo("sent to 1 peer\n");
-        assertThat(sent.err()).contains("1 did not get it").doesNotContain("dora");
+        assertThat(sent.err()).contains("not delivered to 1 peer").doesNotContain("dora");
     }
 
     @Test
@@ -102,7 +102,7 @@ class PeopleCommandsTest {
     @Test
     void startprivate_private_and_stopprivate_USER() throws Exception {
         assertThat(anna.run("private", "start", "bob").out()).isEqualTo("the private link to bob is open\n");
-        fails(anna.run("private", "start", "bob"), 1, "open already");
+        fails(anna.run("private", "start", "bob"), 1, "already open");
         assertThat(anna.run("private", "say", "bob", "only", "you").status()).isZero();
         assertThat(anna.run("private", "bob", "and", "so", "on").status()).isZero();
         assertThat(inbox(bob, "and so on")).contains("anna has opened a private link", "anna (private): only you");

@@ -73,7 +73,7 @@ class FileCommandsTest {
     void what_is_wrong_with_a_get_whatever_the_network_says_is_told_before_it_is_asked() throws IOException {
         var chunks = stranger.run("get", "film", "--chunks", "0,x");
         assertThat(chunks.status()).isEqualTo(2);
-        assertThat(chunks.err()).contains("\"x\" is no number of a chunk");
+        assertThat(chunks.err()).contains("invalid chunk number \"x\"");
         for (String name : List.of("../x", "a/b", "/tmp/x", "..", ".", "", "a\u0007b")) {
             var refused = stranger.run("get", "film", "-o", name, "--json");
             assertThat(refused.err()).contains("\"code\":\"name-refused\"", "is not used here", "--into DIR");
@@ -126,7 +126,7 @@ class FileCommandsTest {
         assertThat(stranger.run("list", "--json").out()).endsWith("\"count\":1234,\"cut\":false}\n");
         var cut = stranger.run("list", "--limit", "10");
         assertThat(cut.out().lines()).hasSize(11);
-        assertThat(cut.err()).contains("there are more files");
+        assertThat(cut.err()).contains("raise --limit");
     }
 
     @Test
@@ -182,7 +182,7 @@ class FileCommandsTest {
 
         assertThat(ran.status()).isZero();
         assertThat(ran.out()).contains("report.pdf");
-        assertThat(ran.err()).containsPattern("as seen at 20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d at http");
+        assertThat(ran.err()).containsPattern("cached at 20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d from http");
         String seenAt =
                 stranger.run("list", "--cached", "--json").out().replaceAll("(?s).*\"seenAt\":\"([^\"]+)\".*", "$1");
         assertThat(Instant.parse(seenAt)).isBefore(Instant.now());
@@ -202,7 +202,7 @@ class FileCommandsTest {
         assertThat(stranger.run("list", "--cached", "--json").out()).contains("\"count\":3,\"cut\":false");
         assertThat(stranger.run("list", "--cached", "--json", "--limit", "2").out())
                 .contains("\"count\":2,\"cut\":true");
-        assertThat(stranger.run("list", "--cached", "--limit", "2").err()).contains("there are more files");
+        assertThat(stranger.run("list", "--cached", "--limit", "2").err()).contains("raise --limit");
     }
 
     @Test
@@ -213,7 +213,7 @@ class FileCommandsTest {
 
         var loud = stranger.run("list", "--cached");
         var quiet = stranger.run("list", "--cached", "--quiet");
-        assertThat(loud.err()).contains("as seen at");
+        assertThat(loud.err()).contains("cached at");
         assertThat(quiet.err()).isEmpty();
         assertThat(quiet.out()).isEqualTo(loud.out()).contains("report.pdf");
 
@@ -290,7 +290,7 @@ class FileCommandsTest {
         var ran = stranger.run("search-file", "report.pdf", "--wait", "0");
 
         assertThat(ran.status()).isEqualTo(5);
-        assertThat(ran.err()).contains("do not hold all of report.pdf");
+        assertThat(ran.err()).contains("report.pdf is still not fully available");
     }
 
     @Test
@@ -485,7 +485,7 @@ class FileCommandsTest {
         var ran = new CommandLineRunner(folder.resolve("fresh")).run("list");
 
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).contains("http://127.0.0.1:8420").contains("fileswarm tracker starts one here");
+        assertThat(ran.err()).contains("http://127.0.0.1:8420").contains("start one: fileswarm tracker");
         assertThat(ran.err()).doesNotContain("\tat ");
     }
 }

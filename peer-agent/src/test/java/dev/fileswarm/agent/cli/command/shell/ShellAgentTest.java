@@ -85,7 +85,7 @@ class ShellAgentTest {
         shell.close();
 
         shell.leave();
-        assertThat(shown()).contains("the agent goes on in the background");
+        assertThat(shown()).contains("the agent is still running");
         assertThat(elsewhere.run("status").out()).contains("anna at");
 
         following.interrupt();

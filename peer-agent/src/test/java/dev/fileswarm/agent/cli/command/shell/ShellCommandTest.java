@@ -97,9 +97,9 @@ class ShellCommandTest {
                     .run("shell");
 
             assertThat(ran.err())
-                    .contains("Which name?")
-                    .contains("Which file?")
-                    .contains("Under which new name?")
+                    .contains("Name:")
+                    .contains("File:")
+                    .contains("Save as")
                     .contains("nobody offers \"nothing.bin\"");
             assertThat(ran.out())
                     .contains("registered as anna")
@@ -116,7 +116,7 @@ class ShellCommandTest {
         assertThat(ran.err().lines())
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("{\"type\":\"error\",\"code\":\"usage\","));
-        assertThat(ran.err()).contains("\\\"lits\\\" is no command; did you mean \\\"list\\\"?");
+        assertThat(ran.err()).contains("unknown command \\\"lits\\\"; did you mean \\\"list\\\"?");
         assertThat(ran.status()).isEqualTo(2);
     }
 

@@ -1,0 +1,91 @@
+package dev.fileswarm.agent.cli.command.download;
+
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.service.Bound;
+import dev.fileswarm.agent.service.WhyReport;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Explains the bottlenecks of a download on a terminal. Pipes get {@code BoundLines}, whose text scripts rely on. */
+@NullMarked
+final class Bottlenecks {
+    private static final int MAX_LISTED = 5;
+
+    private Bottlenecks() {}
+
+    /** One sentence per bottleneck, the current one first. */
+    static List<String> of(WhyReport report) {
+        String resume = "fileswarm resume " + ContentId.parse(report.content()).shortForm();
+        return report.bounds().stream().map(bound -> explain(bound, resume)).toList();
+    }
+
+    private static String explain(Bound bound, String resume) {
+        return switch (bound.bound()) {
+            case Bound.FINISHED -> "the download is complete";
+            case Bound.PARTIAL -> "the requested chunks are complete; to download the rest: " + resume;
+            case Bound.PAUSED -> "the download is paused; to continue: " + resume;
+            case Bound.FAILED -> "the download failed: " + bound.why() + "; to retry: " + resume;
+            case Bound.NO_AGENT -> "the agent is not running; to continue: " + resume;
+            case Bound.NAMING -> "all data has arrived and is being written to disk";
+            case Bound.TRACKER_AWAY -> "the tracker is unreachable: " + bound.why();
+            case Bound.NO_SOURCE -> "no peer with this file is reachable" + reason(bound);
+            case Bound.REACHING -> "the download is starting: " + bound.why();
+            case Bound.NO_MANIFEST -> "the download is starting: waiting for the chunk hashes";
+            case Bound.NO_HOLDER -> "no connected peer has " + chunks(bound);
+            case Bound.SILENT ->
+                "no data from " + listed(bound.peers(), bound.peers().size()) + " for " + Math.round(bound.seconds())
+                        + " s; retrying and looking for other peers";
+            case Bound.YOUR_LIMIT ->
+                "your download limit is " + Count.rate(bound.limitBytesPerSecond()) + " (using " + rate(bound)
+                        + "); to remove it: fileswarm limit --down off";
+            case Bound.DISK -> "the disk is too slow: data waits for it " + percent(bound) + " of the time";
+            case Bound.PROCESSOR -> "the CPU is too slow: data waits for hashing " + percent(bound) + " of the time";
+            case Bound.LOSS ->
+                percent(bound) + " packet loss from " + String.join(", ", bound.peers()) + " (round trip "
+                        + millis(bound) + ")";
+            case Bound.LINK ->
+                String.join(", ", bound.peers()) + " is the only source and sends " + rate(bound)
+                        + (bound.seconds() == 0 ? "" : " (latency " + millis(bound) + ")");
+            case Bound.EVERYBODY_BUSY -> busy(bound);
+            case Bound.GROWING -> "no bottleneck yet; the speed is still ramping up";
+            default -> bound.bound(); // reported by a newer agent
+        };
+    }
+
+    private static String busy(Bound bound) {
+        String sources = bound.count() == 1 ? "the only source is" : "all " + bound.count() + " sources are";
+        return bound.percent() == 100
+                ? sources + " busy with other peers; retrying"
+                : sources + " saturated at " + rate(bound)
+                        + "; the limit is the upload bandwidth there or the download bandwidth here";
+    }
+
+    private static String chunks(Bound bound) {
+        return Count.named(bound.count(), "chunk") + " " + listed(bound.chunks(), bound.count());
+    }
+
+    private static String listed(List<?> first, int count) {
+        int others = count - Math.min(MAX_LISTED, first.size());
+        return first.stream().limit(MAX_LISTED).map(String::valueOf).collect(Collectors.joining(", "))
+                + (others > 0 ? " and " + others + " more" : "");
+    }
+
+    private static String reason(Bound bound) {
+        return bound.why() == null || bound.why().isEmpty() ? "" : " (" + bound.why() + ")";
+    }
+
+    private static String rate(Bound bound) {
+        return Count.rate(bound.bytesPerSecond());
+    }
+
+    private static String percent(Bound bound) {
+        return String.format(Locale.ROOT, bound.percent() < 10 ? "%.1f%%" : "%.0f%%", bound.percent());
+    }
+
+    private static String millis(Bound bound) {
+        return Math.round(1_000 * bound.seconds()) + " ms";
+    }
+}

@@ -1,0 +1,109 @@
+package dev.fileswarm.agent.cli.command.help;
+
+import dev.fileswarm.agent.cli.output.Screen;
+import dev.fileswarm.agent.cli.values.Synopsis;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * The help of one command, from its picocli annotations. In the footer, indented lines are printed as they are, and
+ * other lines are joined into paragraphs.
+ */
+@NullMarked
+public final class HelpText {
+    private static final String SECTION = "fileswarm";
+    private static final String EXAMPLES = "Examples:";
+
+    private final CommandSpec command;
+    private final HelpPage page;
+
+    private HelpText(CommandSpec command, Screen screen) {
+        this.command = command;
+        this.page = new HelpPage(screen);
+    }
+
+    /** Replaces picocli's layout for the program and the commands that have been added to it. */
+    public static void install(CommandLine program, Screen screen) {
+        program.setHelpSectionKeys(List.of(SECTION));
+        program.setHelpSectionMap(Map.of(SECTION, help -> of(help.commandSpec(), screen)));
+    }
+
+    private static String of(CommandSpec command, Screen screen) {
+        if (command.parent() != null) return new HelpText(command, screen).render();
+        return screen.isTerminal() ? Overview.brief(command, screen) : Overview.full(command, screen);
+    }
+
+    private String render() {
+        List<String> footer =
+                Stream.of(command.usageMessage().footer()).map(HelpPage::plain).toList();
+        int examplesAt = footer.contains(EXAMPLES) ? footer.indexOf(EXAMPLES) : footer.size();
+        for (String line : command.usageMessage().description()) page.paragraph(HelpPage.plain(line));
+        page.blank();
+        page.field("Usage", Synopsis.of(command));
+        if (command.aliases().length > 0) page.field("Alias", String.join(", ", command.aliases()));
+        addProse(footer.subList(0, examplesAt).reversed().stream()
+                .dropWhile(String::isEmpty)
+                .toList()
+                .reversed());
+        addArguments();
+        addOptions();
+        if (examplesAt < footer.size()) {
+            page.heading("Examples");
+            addProse(footer.subList(examplesAt + 1, footer.size()));
+        }
+        return page.toString();
+    }
+
+    private void addArguments() {
+        SequencedMap<String, String> arguments = new LinkedHashMap<>();
+        command.positionalParameters().stream()
+                .filter(argument -> !argument.hidden())
+                .forEach(argument -> arguments.put(argument.paramLabel(), HelpPage.plain(argument.description())));
+        if (arguments.isEmpty()) return;
+        page.heading("Arguments");
+        page.list(arguments);
+    }
+
+    private void addOptions() {
+        List<OptionSpec> own = command.options().stream()
+                .filter(option -> !option.hidden() && !option.inherited())
+                .toList();
+        if (!own.isEmpty()) {
+            page.heading("Options");
+            page.options(own);
+        }
+        if (LauncherWord.of(command.name()).isPresent()) return;
+        List<String> global = command.options().stream()
+                .filter(OptionSpec::inherited)
+                .map(OptionSpec::longestName)
+                .toList();
+        page.blank();
+        page.field("Global options", String.join(", ", global));
+    }
+
+    private void addProse(List<String> lines) {
+        List<String> paragraph = new ArrayList<>();
+        for (String line : lines) {
+            if (line.isEmpty() || line.startsWith(" ")) {
+                flush(paragraph);
+                page.verbatim(line);
+            } else {
+                paragraph.add(line);
+            }
+        }
+        flush(paragraph);
+    }
+
+    private void flush(List<String> paragraph) {
+        if (!paragraph.isEmpty()) page.paragraph(String.join(" ", paragraph));
+        paragraph.clear();
+    }
+}

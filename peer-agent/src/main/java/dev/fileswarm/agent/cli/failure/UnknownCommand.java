@@ -1,0 +1,90 @@
+package dev.fileswarm.agent.cli.failure;
+
+import dev.fileswarm.agent.cli.output.Advice;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.cli.values.NearestWord;
+import dev.fileswarm.agent.shell.OldWords;
+import dev.fileswarm.agent.shell.ShellLine;
+import dev.fileswarm.agent.text.Printable;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The error for an unknown command, with the corrected command line if one can be guessed. */
+@NullMarked
+public final class UnknownCommand {
+    private static final String LIST_COMMANDS = "fileswarm help";
+
+    /** Other programs use these words for both files and messages. */
+    private static final Set<String> SENDING = Set.of("send", "cp", "copy");
+
+    private UnknownCommand() {}
+
+    /** For {@code fileswarm help WORD}. */
+    public static CommandFailure ofHelpTopic(String word, Surroundings surroundings) {
+        String nearest = OldWords.meaningOf(ShellLine.ofWords(List.of(word))) instanceof OldWords.Run old
+                ? old.arguments().getFirst()
+                : NearestWord.toCommand(word, surroundings.program().commandsAndLauncherWords());
+        return nearest == null
+                ? CommandFailure.usage(unknown(word), LIST_COMMANDS)
+                : CommandFailure.usage(didYouMean(word, nearest), "fileswarm help " + nearest);
+    }
+
+    /** For a command line from its unknown word on. */
+    static CommandFailure of(List<String> line, Surroundings surroundings) {
+        List<String> words = GlobalOptions.withoutValueOptions(line); // advice adds them again
+        String word = words.getFirst();
+        if (SENDING.contains(word)) return CommandFailure.usage(unknown(word), howToSend(words, surroundings));
+        return switch (OldWords.meaningOf(ShellLine.ofWords(words))) {
+            case OldWords.Run old -> corrected(word, old.arguments());
+            case OldWords.Explained explained -> CommandFailure.usage(Printable.of(explained.why()), LIST_COMMANDS);
+            case null -> mistyped(words, surroundings);
+        };
+    }
+
+    private static CommandFailure mistyped(List<String> words, Surroundings surroundings) {
+        String nearest =
+                NearestWord.toCommand(words.getFirst(), surroundings.program().commandsAndLauncherWords());
+        if (nearest == null) return CommandFailure.usage(unknown(words.getFirst()), LIST_COMMANDS);
+        List<String> meant = new ArrayList<>(words);
+        meant.set(0, nearest);
+        return corrected(words.getFirst(), meant);
+    }
+
+    private static CommandFailure corrected(String word, List<String> meant) {
+        // A join link or a database URI holds a secret, and stderr often ends up in a log.
+        boolean hasSecret = meant.stream().anyMatch(argument -> argument.contains("#") || argument.contains("://"));
+        String line = hasSecret
+                ? "help " + meant.getFirst()
+                : meant.stream().map(Advice::quoted).collect(Collectors.joining(" "));
+        return CommandFailure.usage(didYouMean(word, meant.getFirst()), "fileswarm " + line);
+    }
+
+    private static String howToSend(List<String> words, Surroundings surroundings) {
+        for (String argument : words.subList(1, words.size())) {
+            try {
+                var path = surroundings.workingFolder().resolve(argument);
+                if (Files.isRegularFile(path)) return "share the file: fileswarm offer " + Advice.quoted(argument);
+                if (!argument.isEmpty() && Files.isDirectory(path))
+                    return "share the folder: fileswarm push " + Advice.quoted(argument);
+            } catch (InvalidPathException notAPath) {
+                break;
+            }
+        }
+        return "share a file: fileswarm offer FILE; send text: fileswarm message NAME TEXT";
+    }
+
+    private static String didYouMean(String word, String command) {
+        return unknown(word) + "; did you mean \"" + command + "\"?";
+    }
+
+    private static String unknown(String word) {
+        return "unknown command \"" + Printable.excerpt(word) + "\"";
+    }
+}

@@ -1,0 +1,117 @@
+package dev.fileswarm.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** Help, and the way from a mistaken command to the right one. */
+class HelpTest {
+    @TempDir
+    Path folder;
+
+    private CommandLineRunner fileswarm;
+
+    @BeforeEach
+    void setUp() {
+        fileswarm = new CommandLineRunner(folder).with("NO_COLOR", "1");
+    }
+
+    @Test
+    void the_overview_names_every_command_on_one_screen_and_opens_with_three() {
+        String help = fileswarm.onTerminal(80).run("help").out();
+
+        assertThat(help.lines()).hasSizeLessThan(23).allMatch(line -> line.length() <= 80);
+        assertThat(help)
+                .containsSubsequence(
+                        "fileswarm join",
+                        "fileswarm offer",
+                        "fileswarm get",
+                        "Get started",
+                        "Share",
+                        "Download",
+                        "People",
+                        "Operate");
+        assertThat(help.split("[\\s,]+"))
+                .containsAll(
+                        commands().stream().map(CommandLine::getCommandName).toList());
+        assertThat(fileswarm.run("--help").out()).isEqualTo(help);
+        assertThat(fileswarm.run().err()).contains(help, "no command given");
+    }
+
+    @Test
+    void a_pipe_and_the_option_all_get_one_summary_per_command() {
+        String piped = fileswarm.run("help").out();
+
+        for (CommandLine command : commands())
+            assertThat(piped).containsOnlyOnce("\n  " + command.getCommandName() + "  ");
+        assertThat(fileswarm.onTerminal(80).run("help", "--all").out()).isEqualTo(piped);
+    }
+
+    @Test
+    void own_options_stand_apart_from_global_ones() {
+        String help = fileswarm.run("help", "who").out();
+
+        assertThat(help)
+                .containsSubsequence(
+                        "Usage: fileswarm who [options] [NAME]\n",
+                        "\nOptions:",
+                        "--since D",
+                        "(default: 10000)",
+                        "\nGlobal options: --home",
+                        "\nExamples:")
+                .containsOnlyOnce("--home");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40, 80})
+    void help_wraps_everything_but_commands(int columns) {
+        fileswarm.onTerminal(columns);
+        for (CommandLine command : commands()) {
+            assertThat(command.getUsageMessage().lines())
+                    .as(command.getCommandName())
+                    .allMatch(line -> line.length() <= columns || line.contains("fileswarm "));
+        }
+    }
+
+    @Test
+    void the_word_version_is_the_option() {
+        assertThat(fileswarm.run("version")).isEqualTo(fileswarm.run("--version"));
+        assertThat(fileswarm.run("version", "--json")).isEqualTo(fileswarm.run("--version", "--json"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            lsit --all                 | fileswarm list --all
+            --as bob gte a*b           | fileswarm --as bob get 'a*b'
+            lsit --as bob --all        | fileswarm --as bob list --all
+            jion https://a:1#PIN.SECRET | fileswarm help join
+            help download              | fileswarm help get
+            send bob notes.txt         | share the file: fileswarm offer notes.txt
+            send .                     | share the folder: fileswarm push .
+            send                       | share a file: fileswarm offer FILE; send text: fileswarm message NAME TEXT
+            """)
+    void an_unknown_command_leads_to_one_that_can_be_pasted(String line, String advice) throws IOException {
+        Files.createFile(folder.resolve("notes.txt"));
+
+        var ran = fileswarm.run(line.split(" "));
+
+        assertThat(ran.status()).isEqualTo(2);
+        assertThat(ran.err()).startsWith("fileswarm: unknown command").endsWith("  try: " + advice + "\n");
+    }
+
+    private List<CommandLine> commands() {
+        return Main.commandLine(fileswarm.surroundings(), List.of()).getSubcommands().values().stream()
+                .distinct()
+                .toList();
+    }
+}
