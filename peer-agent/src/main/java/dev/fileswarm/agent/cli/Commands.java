@@ -44,6 +44,7 @@ import dev.fileswarm.agent.cli.command.search.SearchChunkCommand;
 import dev.fileswarm.agent.cli.command.search.SearchCommand;
 import dev.fileswarm.agent.cli.command.search.SearchFileCommand;
 import dev.fileswarm.agent.cli.command.search.VersionsCommand;
+import dev.fileswarm.agent.cli.command.service.ServiceCommand;
 import dev.fileswarm.agent.cli.command.share.IdCommand;
 import dev.fileswarm.agent.cli.command.share.OfferCommand;
 import dev.fileswarm.agent.cli.command.share.PushCommand;
@@ -106,6 +107,7 @@ final class Commands {
             SearchChunkCommand.class,
             SearchFileCommand.class,
             SeedCommand.class,
+            ServiceCommand.class,
             SetdirCommand.class,
             ShellCommand.class,
             StatusCommand.class,

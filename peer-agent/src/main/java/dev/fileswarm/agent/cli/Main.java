@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.command.account.JoinThen;
 import dev.fileswarm.agent.cli.command.help.HelpJson;
 import dev.fileswarm.agent.cli.command.help.HelpText;
 import dev.fileswarm.agent.cli.command.help.Overview;
+import dev.fileswarm.agent.cli.command.service.SystemAccount;
 import dev.fileswarm.agent.cli.failure.ErrorPrinter;
 import dev.fileswarm.agent.cli.output.JsonLine;
 import dev.fileswarm.agent.cli.output.LogLines;
@@ -102,6 +103,8 @@ public final class Main extends GlobalOptions implements Runnable {
         Optional<CommandLine> explained = parsed.asCommandLineList().stream()
                 .filter(CommandLine::isUsageHelpRequested)
                 .findFirst();
+        if (options.system && explained.isEmpty() && SystemAccount.runs(parsed))
+            return SystemAccount.execute(parsed, options, surroundings);
         if (!options.json || explained.isEmpty()) return new CommandLine.RunLast().execute(parsed);
         HelpJson.print(explained.get(), surroundings.out());
         return ExitStatus.OK.code();

@@ -133,6 +133,7 @@ class JsonPageTest {
                         "inbox",
                         "block",
                         "unblock",
+                        "service", // needs systemd; see ServiceTest
                         "blocks",
                         "private"))
                 .as("commands whose lines no test looks at")

@@ -35,6 +35,7 @@ public final class Advice {
 
     public static Advice of(Surroundings surroundings, GlobalOptions options) {
         String home = options.home == null ? "" : "--home " + quoted(options.home.toString()) + " ";
+        if (options.system || surroundings.environment().containsKey("FILESWARM_SERVICE")) home = "--system ";
         String identity = options.as == null ? "" : "--as " + quoted(options.as) + " ";
         String tracker = options.tracker == null
                 ? ""

@@ -27,6 +27,12 @@ public class GlobalOptions {
     public String as;
 
     @Option(
+            names = "--system",
+            scope = ScopeType.INHERIT,
+            description = "Address the system service instead of your own agent; needs root.")
+    public boolean system;
+
+    @Option(
             names = "--tracker",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
@@ -63,6 +69,7 @@ public class GlobalOptions {
         List<String> arguments = new ArrayList<>();
         if (home != null) arguments.add("--home=" + home);
         if (as != null) arguments.add("--as=" + as);
+        if (system) arguments.add("--system");
         if (json) arguments.add("--json");
         if (quiet) arguments.add("--quiet");
         return arguments;
