@@ -127,9 +127,9 @@ class ShellTest {
         terminals.enter("ben", "asked for");
         terminals.await("anna", "^ben: asked for$");
         terminals.enter("ben", "get film.mkv -o again.mkv --confirm-at 50%");
-        terminals.await("ben", "\\d+ % is here, .*Go on\\?");
+        terminals.await("ben", "\\d+ % downloaded, .*Continue\\?");
         terminals.enter("ben", "yes");
-        terminals.await("ben", "again.mkv: 100 %");
+        terminals.await("ben", "again.mkv.*verified");
     }
 
     @Test

@@ -31,7 +31,12 @@ public final class OldWords {
             renamed("searchFile", "FILE", "search-file"),
             renamed("searchChunk", "FILE N...", "search-chunk"),
             meant("download", "FILE N", OldWords::isFileAndCount, "get FILE --chunks N", OldWords::chosen),
-            renamed("download", "[FILE]", "get"),
+            meant(
+                    "download",
+                    "[FILE]",
+                    OldWords::always,
+                    "get --verbose [FILE]",
+                    line -> run("get", "--verbose", line)),
             meant("request", "FILE CLIENT", OldWords::isTwo, "get FILE --from CLIENT", OldWords::from),
             renamed("request", "[FILE]", "get"),
             meant(

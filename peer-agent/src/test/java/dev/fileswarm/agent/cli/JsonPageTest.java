@@ -59,6 +59,7 @@ class JsonPageTest {
             CommandLineRunner ben = runner("ben", tracker);
             check(anna, "register", "anna");
             check(anna, "paths");
+            check(anna, "version");
             check(anna, "help");
             check(anna, "help", "get");
             check(anna, "help", "tracker");

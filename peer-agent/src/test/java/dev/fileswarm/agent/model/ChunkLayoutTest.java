@@ -121,8 +121,8 @@ class ChunkLayoutTest {
     void impossible_cuts_are_refused() {
         assertThatThrownBy(() -> ChunkLayout.ofChunkCount(9, 10))
                 .hasMessageContaining("cannot split 9 bytes into 10 chunks");
-        assertThatThrownBy(() -> ChunkLayout.ofChunkCount(GIB, 65_537)).hasMessageContaining("65537 chunks");
-        assertThatThrownBy(() -> ChunkLayout.ofChunkCount(GIB, 0)).hasMessageContaining("0 chunks");
+        assertThatThrownBy(() -> ChunkLayout.ofChunkCount(GIB, 65_537)).hasMessageContaining("chunk count 65537");
+        assertThatThrownBy(() -> ChunkLayout.ofChunkCount(GIB, 0)).hasMessageContaining("chunk count 0");
         assertThatThrownBy(() -> ChunkLayout.ofChunkSize(GIB, 0)).hasMessageContaining("chunk size 0");
         assertThatThrownBy(() -> ChunkLayout.ofChunkSize(GIB, 200)).hasMessageContaining("use at least 16384 bytes");
         assertThatThrownBy(() -> ChunkLayout.ofChunkCount(ChunkLayout.MAX_SIZE_BYTES, 1))

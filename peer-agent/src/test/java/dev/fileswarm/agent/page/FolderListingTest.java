@@ -34,7 +34,7 @@ class FolderListingTest {
     void says_why_a_folder_cannot_be_shown() {
         assertThatThrownBy(() -> FolderListing.of(folder + "/gone"))
                 .isInstanceOf(AgentException.class)
-                .hasMessageContaining("there is no folder");
+                .hasMessageContaining("no such folder");
         assertThatThrownBy(() -> FolderListing.of("gone"))
                 .isInstanceOf(AgentException.class)
                 .hasMessageContaining("is not an absolute path");

@@ -72,7 +72,7 @@ class ShellTest {
 
     @Test
     void what_is_missing_is_asked_for() {
-        ScriptedConsole console = pipe("download", "big.iso", "copy.iso", "get", "-odd name", "", "list");
+        ScriptedConsole console = pipe("request", "big.iso", "copy.iso", "get", "-odd name", "", "list");
         run(console);
 
         assertThat(console.asked).containsExactly("Which file?", "Which new name?", "Which file?", "Which new name?");

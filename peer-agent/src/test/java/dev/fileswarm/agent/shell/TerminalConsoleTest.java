@@ -49,7 +49,7 @@ class TerminalConsoleTest {
             console.readAnswer("Which name? ");
         }
         assertThat(Files.readString(history)).isEqualTo("list\nwho\n");
-        assertThat(seen()).doesNotContain("not kept");
+        assertThat(seen()).doesNotContain("history");
     }
 
     @Test
@@ -62,7 +62,7 @@ class TerminalConsoleTest {
                 assertThat(console.readCommand("> ")).isEqualTo(new Typed.Line("list"));
                 assertThat(console.readCommand("> ")).isEqualTo(new Typed.Line("who"));
             }
-            assertThat(seen()).as("%s", history).containsOnlyOnce("kept");
+            assertThat(seen()).as("%s", history).containsOnlyOnce("fileswarm: ");
         }
         assertThat(Files.readAllBytes(garbage)).hasSize(4);
     }

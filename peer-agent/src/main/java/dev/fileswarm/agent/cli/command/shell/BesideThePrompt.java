@@ -11,10 +11,14 @@ final class BesideThePrompt {
     private BesideThePrompt() {}
 
     static List<String> of(List<String> arguments) {
-        if (!List.of("get", "pull").contains(arguments.getFirst()) || isAtThePrompt(arguments)) return arguments;
+        if (!isGet(arguments) || isAtThePrompt(arguments)) return arguments;
         List<String> beside = new ArrayList<>(arguments);
         beside.add(1, "--background");
         return beside;
+    }
+
+    static boolean isGet(List<String> arguments) {
+        return List.of("get", "pull").contains(arguments.getFirst());
     }
 
     private static boolean isAtThePrompt(List<String> arguments) {

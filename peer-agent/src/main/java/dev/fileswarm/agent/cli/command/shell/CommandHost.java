@@ -53,7 +53,7 @@ final class CommandHost implements ShellHost {
         void ready(boolean isSignedIn);
 
         /** A command runs, perhaps one that ends the agent: none is to be started now. */
-        void commandRuns();
+        void commandRuns(List<String> arguments);
 
         /** A command has done what it was asked. */
         void done(String command);
@@ -77,7 +77,7 @@ final class CommandHost implements ShellHost {
     @Override
     public int run(List<String> arguments) {
         List<String> meant = console.isTerminal() ? BesideThePrompt.of(arguments) : arguments;
-        background.commandRuns();
+        background.commandRuns(arguments);
         int status = runOne(meant);
         if (status == 0) background.done(arguments.getFirst());
         background.ready(isSignedIn());

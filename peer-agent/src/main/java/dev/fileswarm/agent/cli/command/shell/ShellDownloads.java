@@ -13,10 +13,10 @@ import dev.fileswarm.agent.shell.ShellConsole;
 import dev.fileswarm.agent.text.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -33,8 +33,10 @@ final class ShellDownloads implements AutoCloseable {
     private final Semaphore looks = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("shell downloads").unstarted(this::run);
 
-    /** Those that ran at the last look, by path. Used by the thread. */
-    private final Set<Path> running = new HashSet<>();
+    /** Those that ran at the last look, by path, and whether each is reported in full. Used by the thread. */
+    private final Map<Path, Boolean> running = new HashMap<>();
+
+    private volatile boolean isVerbose;
 
     /** @param invocation whose output appears above the prompt */
     ShellDownloads(Invocation invocation, ShellConsole console) {
@@ -44,6 +46,11 @@ final class ShellDownloads implements AutoCloseable {
 
     void start() {
         thread.start();
+    }
+
+    /** Whether the downloads that start from now on are reported in full. */
+    void setVerbose(boolean verbose) {
+        isVerbose = verbose;
     }
 
     /** Something may have changed. */
@@ -74,10 +81,10 @@ final class ShellDownloads implements AutoCloseable {
         List<DownloadStatus> all = agent.isPresent() ? agent.get().downloads().list() : List.of();
         for (DownloadStatus download : all) {
             boolean isRunning = download.state().equals(DownloadStatus.RUNNING);
-            if (isRunning) running.add(path(download));
-            else if (running.remove(path(download))) ended(agent.get(), download);
+            if (isRunning) running.putIfAbsent(path(download), isVerbose);
+            else if (running.containsKey(path(download))) ended(agent.get(), download, running.remove(path(download)));
         }
-        running.retainAll(all.stream().map(ShellDownloads::path).toList());
+        running.keySet().retainAll(all.stream().map(ShellDownloads::path).toList());
         List<String> lines = all.stream()
                 .filter(download -> download.state().equals(DownloadStatus.RUNNING))
                 .limit(MAX_LINES)
@@ -86,11 +93,15 @@ final class ShellDownloads implements AutoCloseable {
         console.showProgress(lines);
     }
 
-    private void ended(AgentService agent, DownloadStatus download) throws IOException, AgentException {
+    private void ended(AgentService agent, DownloadStatus download, boolean inFull) throws IOException, AgentException {
         Output output = invocation.output();
         if (download.report() != null) {
-            output.line(FetchLines.of(download.report().file(), download.report()));
-            output.line(download.content());
+            if (inFull) {
+                output.line(FetchLines.of(download.report().file(), download.report()));
+                output.line(download.content());
+            } else {
+                FetchLines.printSummary(output, download.name(), download.report());
+            }
             // Whoever waited has seen it now.
             if (download.state().equals(DownloadStatus.FINISHED)) {
                 agent.downloads().cancel(List.of(path(download).toString()), false);

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.shell.ShellConsole;
 import java.io.PrintStream;
+import java.util.List;
 
 /** What goes on beside a shell's prompt: its agent's notices, its downloads, the names that completion knows. */
 final class ShellLife implements CommandHost.Background, AutoCloseable {
@@ -43,7 +44,9 @@ final class ShellLife implements CommandHost.Background, AutoCloseable {
     }
 
     @Override
-    public void commandRuns() {
+    public void commandRuns(List<String> arguments) {
+        if (BesideThePrompt.isGet(arguments))
+            downloads.setVerbose(arguments.contains("--verbose") || arguments.contains("-v"));
         agent.commandRuns();
     }
 

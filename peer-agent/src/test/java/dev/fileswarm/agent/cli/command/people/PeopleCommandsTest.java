@@ -59,7 +59,7 @@ class PeopleCommandsTest {
         fails(anna.run("message", "nobody", "hello"), 3, "unknown-peer");
         fails(anna.run("--json", "message", "nobody", "hello"), 3, "\"code\":\"unknown-peer\"");
         fails(anna.run("message", "anna", "hello"), 2, "yourself");
-        fails(anna.run("message", "bob", " "), 2, "no text");
+        fails(anna.run("message", "bob", " "), 2, "is empty");
         fails(anna.run("message", "bob"), 2, "TEXT");
     }
 
@@ -93,7 +93,7 @@ class PeopleCommandsTest {
         assertThat(anna.run("block", "carol").out()).isEqualTo("carol is blocked\n");
         assertThat(anna.run("blocks").out()).contains("carol");
         fails(anna.run("block", "carol"), 1, "already");
-        fails(anna.run("block", "anna"), 2, "themselves");
+        fails(anna.run("block", "anna"), 2, "cannot block yourself");
         fails(anna.run("block", "nobody"), 3, "unknown-peer");
         assertThat(anna.run("unblock", "carol").status()).isZero();
         fails(anna.run("unblock", "carol"), 3, "not-blocked");
