@@ -58,7 +58,7 @@ class PeopleTest {
     @Order(2)
     void p3_message_is_refused_for_somebody_unknown_for_yourself_and_without_text() {
         shell.type("message nobody hello");
-        shell.await("Nobody here has the name 'nobody'");
+        shell.await("No peer is named 'nobody'");
         shell.type("message anna hello");
         shell.await("you cannot message yourself");
         shell.type("message ben");
@@ -98,7 +98,7 @@ class PeopleTest {
         shell.type("block anna");
         shell.await("you cannot block yourself");
         shell.type("block nemo");
-        shell.await("Nobody here has the name 'nemo'");
+        shell.await("No peer is named 'nemo'");
         shell.type("unblock ben");
         shell.await("You have not blocked 'ben'");
         shell.type("block ben");
@@ -124,7 +124,7 @@ class PeopleTest {
                 "private start ben",
                 "get for-anna.bin --give-up-after 1 --into " + into,
                 "quit");
-        assertThat(refused.err()).contains("does not want messages").contains("does not want private links");
+        assertThat(refused.err()).contains("does not want messages").contains("does not accept private links");
         assertThat(refused.err().lines().filter(line -> line.contains("\"exitStatus\":4")))
                 .hasSize(2);
         assertThat(refused.status()).as("of the download, which was last").isNotZero();

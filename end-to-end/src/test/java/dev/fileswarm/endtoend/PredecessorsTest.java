@@ -223,7 +223,7 @@ class PredecessorsTest {
                 .contains(shared.toString())
                 .contains("nothing offered")
                 .contains("offered two.txt");
-        assertThat(offered.err()).contains("setdir DIR").contains("there is no folder /nowhere");
+        assertThat(offered.err()).contains("setdir DIR").contains("no such folder: /nowhere");
 
         assertThat(shell(bert, "request one.txt alma").expect(3).err()).contains("alma does not offer");
         assertThat(bert.run("get", "two.txt", "--from", "emil", "-o", "-")

@@ -24,7 +24,7 @@ class FirstRunTest {
                     .contains("Join link or tracker address")
                     .contains("Your name")
                     .contains("invalid name");
-            assertThat(ran.out()).contains("registered as anna").contains("others reach anna");
+            assertThat(ran.out()).contains("registered as anna").contains("anna is now listed at");
             assertThat(ran.status()).isZero();
         }
     }

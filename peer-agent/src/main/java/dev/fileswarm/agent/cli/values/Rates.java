@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Rates {
     private static final Set<String> UNLIMITED = Set.of("off", "none", "unlimited");
-    private static final BigDecimal MAX_BYTES_PER_SECOND = BigDecimal.valueOf(Long.MAX_VALUE / Byte.SIZE);
+    private static final BigDecimal MAX_BYTES_PER_SECOND = BigDecimal.valueOf(Long.MAX_VALUE);
 
     /** {@code Mb} is bits, since its writer distinguishes the cases. {@code mb} is bytes, and {@code mbps} bits. */
     private static final Pattern BITS = Pattern.compile("(?i)([KMGT]i?)?(?:bits?|(?-i:(?!Bps))bps|(?-i:(?<=[KMGT])b))");
@@ -34,10 +34,9 @@ public final class Rates {
         Quantity rate = Quantity.parse(text, option).orElseThrow(() -> invalid(text, option));
         long unitBits = unitBits(rate.unit()).orElseThrow(() -> invalid(text, option));
         if (rate.number().signum() == 0) return 0;
-        long bytesPerSecond = rate.times(unitBits)
-                .divide(BigDecimal.valueOf(Byte.SIZE))
-                .min(MAX_BYTES_PER_SECOND)
-                .longValue();
+        BigDecimal exact = rate.times(unitBits).divide(BigDecimal.valueOf(Byte.SIZE));
+        if (exact.compareTo(MAX_BYTES_PER_SECOND) > 0) throw invalid(text, option);
+        long bytesPerSecond = exact.longValue();
         if (bytesPerSecond < Limits.LEAST_BYTES_PER_SECOND) throw tooLow(text, option, bytesPerSecond);
         return bytesPerSecond;
     }

@@ -39,7 +39,19 @@ class QuantitiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "x", "-1", "1.2.3MB", "1.", "1e6", "10MB/h", "10 apples", "1,000.000,000"})
+    @ValueSource(
+            strings = {
+                "",
+                "x",
+                "-1",
+                "1.2.3MB",
+                "1.",
+                "1e6",
+                "99999999999999999999",
+                "10MB/h",
+                "10 apples",
+                "1,000.000,000"
+            })
     void a_malformed_rate_is_refused(String text) {
         assertThatExceptionOfType(CommandFailure.class)
                 .isThrownBy(() -> Rates.parse(text, "--up"))

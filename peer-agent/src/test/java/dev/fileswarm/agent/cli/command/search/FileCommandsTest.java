@@ -371,7 +371,7 @@ class FileCommandsTest {
         assertThat(ran.err())
                 .contains(REPORT.toString())
                 .contains(FILM.toString())
-                .contains("give the id");
+                .contains("use the id");
     }
 
     @Test
@@ -460,7 +460,7 @@ class FileCommandsTest {
         var ran = stranger.run("list");
 
         assertThat(ran.status()).isEqualTo(4);
-        assertThat(ran.err()).contains("fileswarm join LINK").contains("fileswarm register NAME");
+        assertThat(ran.err()).contains("fileswarm join 'LINK' --name NAME");
     }
 
     @ParameterizedTest
