@@ -8,6 +8,8 @@ import dev.fileswarm.agent.wire.Blocks;
 import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.WireException;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,8 +21,10 @@ final class LinkCompression {
     /** Smaller contents arrive faster than the zstd library loads. */
     private static final long MIN_CONTENT_BYTES = 32 << 10;
 
-    /** After each frame that did not compress, twice as many are sent without trying, up to this many. */
-    private static final int MAX_SKIPPED_FRAMES = 32;
+    private static final int SAMPLE_BYTES = 512;
+
+    /** A sample of random bytes has 221 different values, with a standard deviation of 4.5. */
+    private static final int RANDOM_DISTINCT_VALUES = 205;
 
     /** The time spent compressing, for all links of the process, since they share its processors. */
     private static final AtomicLong BUSY_NANOS = new AtomicLong();
@@ -32,12 +36,6 @@ final class LinkCompression {
 
     @GuardedBy("this")
     private final CompressionTuner tuner;
-
-    @GuardedBy("this")
-    private int backoffFrames;
-
-    @GuardedBy("this")
-    private int framesToSkip;
 
     LinkCompression(Compression mode, Clock clock) {
         this.mode = mode;
@@ -65,26 +63,27 @@ final class LinkCompression {
 
     /** Returns the blocks compressed, or empty if they are to be sent as they are. */
     Optional<CompressedBlocks> compress(Blocks blocks) {
-        if (mode == Compression.OFF || !acceptsThere || !ZstdBlocks.isAvailable() || !shouldTry(blocks))
+        if (mode == Compression.OFF || !acceptsThere) return Optional.empty();
+        if ((mode == Compression.AUTO && !isFaster(blocks)) || looksRandom(blocks.data()) || !ZstdBlocks.isAvailable())
             return Optional.empty();
         long startNanos = clock.nanos();
         Optional<CompressedBlocks> compressed = ZstdBlocks.compress(blocks);
         BUSY_NANOS.addAndGet(clock.nanos() - startNanos);
-        tried(compressed.isPresent());
         return compressed;
     }
 
-    private synchronized boolean shouldTry(Blocks blocks) {
+    private synchronized boolean isFaster(Blocks blocks) {
         tuner.sending(blocks.data().remaining(), BUSY_NANOS.get(), clock.nanos());
-        if (mode == Compression.AUTO && !tuner.compresses()) return false;
-        if (framesToSkip == 0) return true;
-        framesToSkip--;
-        return false;
+        return tuner.compresses();
     }
 
-    /** A single frame that does not compress skips none, since folders mix archives and text. */
-    private synchronized void tried(boolean didCompress) {
-        framesToSkip = didCompress ? 0 : backoffFrames;
-        backoffFrames = didCompress ? 0 : Math.clamp(2L * backoffFrames, 1, MAX_SKIPPED_FRAMES);
+    /** Recognizes archives, media and encrypted data by a sample, in a small fraction of the time that zstd would take. */
+    static boolean looksRandom(ByteBuffer data) {
+        int stride = (data.remaining() / SAMPLE_BYTES - 1) | 1; // odd, so that it meets every byte of a number
+        if (stride < 1) return false;
+        BitSet values = new BitSet(256);
+        for (int sample = 0; sample < SAMPLE_BYTES; sample++)
+            values.set(data.get(data.position() + sample * stride) & 0xFF);
+        return values.cardinality() >= RANDOM_DISTINCT_VALUES;
     }
 }

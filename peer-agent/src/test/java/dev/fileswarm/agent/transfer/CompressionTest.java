@@ -6,18 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.luben.zstd.Zstd;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transport.PeerIdentity;
-import dev.fileswarm.agent.wire.AcceptCompression;
-import dev.fileswarm.agent.wire.Blocks;
 import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.WireException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,19 +95,15 @@ class CompressionTest {
     }
 
     @Test
-    void attempts_pause_after_random_blocks_and_resume_with_compressible_ones() {
-        LinkCompression link = new LinkCompression(Compression.ON, Clock.system());
-        link.peerAccepts(new AcceptCompression(AcceptCompression.ZSTD));
-        Blocks random = new Blocks(1, 0, ByteBuffer.wrap(source.bytes, 0, 16_384));
-        Blocks zeros = new Blocks(1, 0, ByteBuffer.allocate(16_384));
-        for (int frame = 0; frame < 40; frame++)
-            assertThat(link.compress(random)).isEmpty();
+    void a_sample_tells_random_bytes_from_model_weights() {
+        ByteBuffer weights = ByteBuffer.allocate(16_384);
+        Random random = new Random(1);
+        while (weights.hasRemaining())
+            weights.putShort((short) (Float.floatToIntBits((float) random.nextGaussian()) >> 16));
 
-        long skipped = Stream.generate(() -> link.compress(zeros))
-                .limit(100)
-                .filter(Optional::isEmpty)
-                .count();
-
-        assertThat(skipped).isBetween(1L, 32L);
+        assertThat(LinkCompression.looksRandom(ByteBuffer.wrap(source.bytes, 100, 262_144)))
+                .isTrue();
+        assertThat(LinkCompression.looksRandom(weights.flip())).isFalse();
+        assertThat(LinkCompression.looksRandom(ByteBuffer.allocate(1))).isFalse();
     }
 }
