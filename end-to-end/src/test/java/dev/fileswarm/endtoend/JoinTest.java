@@ -34,7 +34,7 @@ class JoinTest {
 
     @Test
     void two_people_get_from_nothing_to_a_fetched_file_in_three_commands_over_a_closed_tracker() throws IOException {
-        Path file = Files.write(folder.resolve("big.iso"), new byte[300_000]);
+        Path file = Files.writeString(folder.resolve("big.iso"), "data".repeat(75_000));
         Path into = Files.createDirectory(folder.resolve("downloads"));
         Fileswarm anna = Fileswarm.at(folder.resolve("anna"));
         Fileswarm ben = Fileswarm.at(folder.resolve("ben"));

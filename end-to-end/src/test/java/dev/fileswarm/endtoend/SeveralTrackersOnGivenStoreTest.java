@@ -47,7 +47,7 @@ class SeveralTrackersOnGivenStoreTest {
 
     @Test
     void peers_move_to_the_other_tracker_when_theirs_is_killed_and_nobody_sees_them_leave() throws IOException {
-        Path file = Files.write(folder.resolve("moved.bin"), new byte[3_000_000]);
+        Path file = Files.writeString(folder.resolve("moved.bin"), "data".repeat(750_000));
         Fileswarm anna = knowing("anna", urls.get(0), urls.get(1));
         Fileswarm ben = knowing("ben", urls.get(1));
         peer(anna, "anna");

@@ -66,10 +66,15 @@ public final class BlockHasher implements AutoCloseable {
     public void hash(BlockReader reader, long offset, long lengthBytes, byte[] into) throws IOException {
         if (buffer == null) buffer = ByteBuffer.allocateDirect(READ_BYTES);
         for (long done = 0; done < lengthBytes; done += READ_BYTES) {
-            buffer.clear().limit((int) Math.min(READ_BYTES, lengthBytes - done));
-            reader.read(buffer, offset + done);
-            buffer.flip();
-            hash(buffer, into, Math.toIntExact(done / ChunkLayout.BLOCK_BYTES * Digest.BYTES));
+            int length = (int) Math.min(READ_BYTES, lengthBytes - done);
+            int at = Math.toIntExact(done / ChunkLayout.BLOCK_BYTES * Digest.BYTES);
+            if (reader.holes().covers(offset + done, length)) {
+                byte[] zeros = Zeros.blockHashes(length);
+                System.arraycopy(zeros, 0, into, at, zeros.length);
+            } else {
+                reader.read(buffer.clear().limit(length), offset + done);
+                hash(buffer.flip(), into, at);
+            }
         }
     }
 

@@ -13,4 +13,9 @@ public interface BlockReader {
      * @throws EOFException if there are not that many
      */
     void read(ByteBuffer into, long offset) throws IOException;
+
+    /** The ranges that are known to be zeros, and that hashing skips. */
+    default Holes holes() {
+        return Holes.NONE;
+    }
 }

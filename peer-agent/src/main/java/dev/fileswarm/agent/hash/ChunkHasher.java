@@ -66,10 +66,10 @@ public final class ChunkHasher {
 
     private void work() throws IOException {
         byte[] leaves = new byte[units.unitBlocks() * Digest.BYTES];
-        BlockReader stoppable = (into, offset) -> {
+        BlockReader stoppable = reader.holes().addTo((into, offset) -> {
             if (stopped) throw new IOException("stopped");
             reader.read(into, offset);
-        };
+        });
         try (BlockHasher blockHasher = BlockHasher.borrow()) {
             Unit unit;
             while (!stopped && (unit = units.next()) != null) {

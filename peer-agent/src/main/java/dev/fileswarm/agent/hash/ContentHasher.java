@@ -50,7 +50,7 @@ public final class ContentHasher {
         Optional<String> sha1;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
                 Sha1Task sha1Task = withSha1 ? Sha1Task.start(channel, sizeBytes) : Sha1Task.none()) {
-            BlockReader reader = (into, offset) -> readFully(channel, into, offset);
+            BlockReader reader = Holes.of(file, sizeBytes).addTo((into, offset) -> readFully(channel, into, offset));
             ChunkSet all = ChunkSet.all(layout.chunkCount());
             chunkHashes = ChunkHasher.hash(layout, all, reader, progress);
             sha1 = sha1Task.await();

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.hash.BlockHasher;
 import dev.fileswarm.agent.hash.ChunkHasher;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.hash.MerkleTree;
+import dev.fileswarm.agent.hash.Zeros;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
@@ -74,12 +75,43 @@ final class PartChunks {
 
     /** Lets the map say that every block may have come. */
     void claimAll() throws IOException {
-        for (int index = 0; index < layout.chunkCount(); index++) {
-            BlockRun whole = wholeOf(new ChunkIndex(index));
-            BitSet all = new BitSet();
-            all.set(0, whole.blockCount());
-            map.keepBlocks(whole, all);
+        for (int index = 0; index < layout.chunkCount(); index++) claim(new ChunkIndex(index));
+    }
+
+    private void claim(ChunkIndex chunk) throws IOException {
+        BitSet all = new BitSet();
+        all.set(0, layout.blockCount(chunk));
+        map.keepBlocks(wholeOf(chunk), all);
+    }
+
+    /** Holds a chunk whose bytes are in place, if these hashes of its blocks are right. */
+    boolean adopt(ChunkIndex chunk, byte[] blockHashes, Manifest manifest) throws IOException {
+        if (!MerkleTree.chunkHash(layout, blockHashes.clone()).equals(manifest.hashOf(chunk))) return false;
+        file.verified(chunk, blockHashes);
+        claim(chunk);
+        hold(chunk);
+        return true;
+    }
+
+    /**
+     * Holds the chunks of zeros without writing them. Returns whether there were any.
+     *
+     * @param isBlank whether the data is known to be zeros there; otherwise it is read
+     */
+    boolean holdZeros(Manifest manifest, boolean isBlank, HashProgress progress)
+            throws IOException, InterruptedException {
+        ChunkSet zeros = Zeros.chunksOf(manifest);
+        zeros.removeAll(held());
+        zeros.removeAll(partial());
+        for (int index : zeros.indexes().toArray()) {
+            ChunkIndex chunk = new ChunkIndex(index);
+            long lengthBytes = layout.chunkLength(chunk);
+            if (!file.reserveHole(layout.chunkOffset(chunk), lengthBytes)) zeros.remove(chunk);
+            else if (isBlank) adopt(chunk, Zeros.blockHashes(lengthBytes), manifest);
+            else claim(chunk);
         }
+        if (!isBlank && !zeros.isEmpty()) check(zeros, manifest, progress);
+        return !zeros.isEmpty();
     }
 
     /** Takes over blocks that an earlier run wrote. */

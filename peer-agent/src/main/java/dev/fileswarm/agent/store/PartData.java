@@ -22,6 +22,14 @@ public interface PartData extends Closeable {
     /** Writes the remaining bytes of the buffer at an offset in the content. */
     void write(ByteBuffer data, long offset) throws IOException;
 
+    /**
+     * Makes a range that has not been written readable, as a hole where the file system has them. Returns false if the range
+     * is not this download's to write.
+     */
+    default boolean reserveHole(long offset, long lengthBytes) throws IOException {
+        return true;
+    }
+
     /** Offers the block hashes of a chunk that has just been verified. Not called for every chunk. */
     default void verified(ChunkIndex chunk, byte[] blockHashes) throws IOException {}
 

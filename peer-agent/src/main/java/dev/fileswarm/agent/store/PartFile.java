@@ -33,6 +33,7 @@ public final class PartFile implements AutoCloseable {
     private final PartMap map;
     private final PartChunks chunks;
     private final PartFlusher flusher;
+    private final boolean isBlank;
 
     /** Held while the file is opened, finished or closed; taken before all other locks. */
     private final Object stateLock = new Object();
@@ -57,6 +58,7 @@ public final class PartFile implements AutoCloseable {
         this.map = opening.map();
         this.chunks = opening.chunks();
         this.unchecked = opening.unchecked();
+        this.isBlank = opening.isBlank();
         this.committed = chunks.held();
         this.flusher = new PartFlusher(names.target().getFileName().toString(), this::flush);
     }
@@ -209,6 +211,7 @@ public final class PartFile implements AutoCloseable {
                     unchecked = ChunkSet.none(unchecked.chunkCount());
                     flusher.dirty();
                 }
+                if (chunks.holdZeros(proven, isBlank, checking)) flusher.dirty();
                 manifest = proven;
             } catch (IOException e) {
                 throw Failures.of(e, "read", names.data());
@@ -250,6 +253,20 @@ public final class PartFile implements AutoCloseable {
             return accepted;
         } catch (IOException e) {
             throw isGone() ? deleted(e) : Failures.of(e, "write", names.data());
+        }
+    }
+
+    /**
+     * Holds a chunk whose bytes the data has without their being written, as the kept files of an updated folder are. Returns
+     * false if the manifest does not confirm the hashes of its blocks. Nothing may write to the chunk meanwhile.
+     */
+    public boolean adopt(ChunkIndex chunk, byte[] blockHashes) throws StoreException {
+        try {
+            boolean isRight = chunks.adopt(chunk, blockHashes, manifest().orElseThrow());
+            if (isRight) flusher.dirty();
+            return isRight;
+        } catch (IOException e) {
+            throw Failures.of(e, "write", names.data());
         }
     }
 

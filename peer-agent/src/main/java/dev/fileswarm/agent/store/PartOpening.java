@@ -17,8 +17,15 @@ import java.util.Optional;
  * What is found when an unfinished file is opened.
  *
  * @param unchecked chunks that an earlier run claims, and that count once they were checked
+ * @param isBlank whether the data has just been created, and so is all zeros
  */
-record PartOpening(PartData file, PartMap map, PartChunks chunks, Optional<Manifest> manifest, ChunkSet unchecked) {
+record PartOpening(
+        PartData file,
+        PartMap map,
+        PartChunks chunks,
+        Optional<Manifest> manifest,
+        ChunkSet unchecked,
+        boolean isBlank) {
     static PartOpening open(PartNames names, String fileName, ContentId content, Umask umask) throws IOException {
         boolean isThere = PlainFiles.requirePlainOrAbsent(names.data());
         if (isThere) PlainFiles.requireNoOtherName(names.data(), names.target());
@@ -90,7 +97,7 @@ record PartOpening(PartData file, PartMap map, PartChunks chunks, Optional<Manif
         ChunkSet unchecked = map.claimed();
         unchecked.removeAll(trusted);
         if (!map.isFresh() || hasData) resume(layout, map, chunks, trusted, unchecked);
-        return new PartOpening(data, map, chunks, manifest(content, map), unchecked);
+        return new PartOpening(data, map, chunks, manifest(content, map), unchecked, !hasData);
     }
 
     /** Finds the chunks that have all their blocks, which are to be checked too, and those that have some. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.transfer.Await;
+import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class JsonPageTest {
     @Test
     void every_line_is_as_the_page_shows_it() throws IOException, InterruptedException {
         page = PageJson.read(Path.of("..", "docs", "commands.md"));
-        Path file = Files.write(folder.resolve("a.bin"), new byte[600_000]);
+        Path file = Files.write(folder.resolve("a.bin"), TestTree.randomBytes(1, 600_000));
         try (FakeTracker tracker = FakeTracker.start()) {
             CommandLineRunner anna = runner("anna", tracker);
             CommandLineRunner ben = runner("ben", tracker);

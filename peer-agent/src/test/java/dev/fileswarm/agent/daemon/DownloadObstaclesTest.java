@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.store.SmallDisk;
 import dev.fileswarm.agent.transfer.Await;
+import dev.fileswarm.agent.tree.TestTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -304,7 +305,8 @@ class DownloadObstaclesTest extends ProviderAndAgent {
     }
 
     private FetchRequest nextVersion() throws Exception {
-        Path next = Files.write(Files.createDirectory(folder.resolve("next")).resolve("film.mkv"), new byte[600_000]);
+        Path next = Files.write(
+                Files.createDirectory(folder.resolve("next")).resolve("film.mkv"), TestTree.randomBytes(1, 600_000));
         provider.offer(new OfferRequest(List.of(next.toString()), null, null, false, false), NOBODY);
         ContentId content = provider.shares().stream()
                 .filter(share -> share.size() == 600_000)

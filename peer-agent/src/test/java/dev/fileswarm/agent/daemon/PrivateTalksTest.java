@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.agent.tree.TestTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -186,7 +187,7 @@ class PrivateTalksTest {
 
     @Test
     void a_provider_tells_who_fetches_what_and_refuses_chunks_to_whom_it_has_blocked() throws Exception {
-        Path file = Files.write(folder.resolve("a.bin"), new byte[300_000]);
+        Path file = Files.write(folder.resolve("a.bin"), TestTree.randomBytes(1, 300_000));
         anna.agent.offer(new OfferRequest(List.of(file.toString()), null, null, false, false), NOBODY);
         String content = anna.agent.shares().getFirst().content();
         TestAgent.until("the announcement", () -> tracker.peer("anna").holdings.containsKey(content));

@@ -4,6 +4,7 @@ import static dev.fileswarm.agent.model.ChunkLayout.BLOCK_BYTES;
 
 import dev.fileswarm.agent.hash.BlockHasher;
 import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.hash.Holes;
 import dev.fileswarm.agent.hash.ParallelTasks;
 import dev.fileswarm.agent.hash.ProgressCounter;
 import dev.fileswarm.agent.tree.BlockHashFile;
@@ -86,11 +87,12 @@ final class BodyHashing {
     /** The task that finishes last completes the file. */
     private Iterator<Task> tasksOfLargeFile(Segment large) {
         long wholeBlocks = large.fileBytes() / BLOCK_BYTES;
+        Holes holes = files.holesOf(large.files().getFirst());
         AtomicLong remainingBlocks = new AtomicLong(wholeBlocks);
         return LongStream.iterate(0, first -> first < wholeBlocks, first -> first + TASK_BLOCKS)
                 .<Task>mapToObj(first -> hasher -> {
                     int count = (int) Math.min(TASK_BLOCKS, wholeBlocks - first);
-                    hasher.hashBlocks(large, first, count);
+                    hasher.hashBlocks(large, holes, first, count);
                     countRead((long) count * BLOCK_BYTES);
                     if (remainingBlocks.addAndGet(-count) == 0) countRead(hasher.hashTail(large));
                 })

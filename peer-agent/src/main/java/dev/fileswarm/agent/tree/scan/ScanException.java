@@ -87,7 +87,7 @@ public final class ScanException extends IOException {
                 Kind.UNREADABLE, "read", path, why, "make it readable, or leave it out with --exclude");
     }
 
-    static ScanException changed(Path path) {
+    public static ScanException changed(Path path) {
         return new ScanException(
                 Kind.CHANGED,
                 "read",

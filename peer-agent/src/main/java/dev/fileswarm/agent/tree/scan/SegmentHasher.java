@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tree.scan;
 import static dev.fileswarm.agent.model.ChunkLayout.BLOCK_BYTES;
 
 import dev.fileswarm.agent.hash.BlockHasher;
+import dev.fileswarm.agent.hash.Holes;
 import dev.fileswarm.agent.hash.StreamHasher;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.tree.BlockHashFile;
@@ -51,11 +52,11 @@ final class SegmentHasher {
     }
 
     /** Hashes whole blocks of a large file, counted from the file's start. */
-    void hashBlocks(Segment large, long firstBlock, int count) throws IOException {
+    void hashBlocks(Segment large, Holes holes, long firstBlock, int count) throws IOException {
         byte[] hashes = new byte[count * Digest.BYTES];
         try (SourceFiles.OpenFile in = files.open(large.files().getFirst());
                 BlockHasher hasher = BlockHasher.borrow()) {
-            hasher.hash(in, firstBlock * BLOCK_BYTES, (long) count * BLOCK_BYTES, hashes);
+            hasher.hash(holes.addTo(in), firstBlock * BLOCK_BYTES, (long) count * BLOCK_BYTES, hashes);
         }
         blockHashes.write(large.firstBlock() + firstBlock, hashes);
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tree.scan;
 
 import dev.fileswarm.agent.hash.BlockReader;
+import dev.fileswarm.agent.hash.Holes;
 import dev.fileswarm.agent.tree.FileIdentity;
 import dev.fileswarm.agent.tree.FileIdentityTable;
 import dev.fileswarm.agent.tree.TreeEntry;
@@ -39,6 +40,10 @@ final class SourceFiles {
             throw ScanException.readFailed(location, e);
         }
         if (!listedIdentity(file).equals(Optional.of(now))) throw ScanException.changed(location);
+    }
+
+    Holes holesOf(TreeEntry.File file) {
+        return Holes.of(source.locate(file.path()), file.sizeBytes());
     }
 
     OpenFile open(TreeEntry.File file) throws ScanException {

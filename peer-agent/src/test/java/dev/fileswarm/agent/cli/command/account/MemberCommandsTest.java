@@ -98,7 +98,7 @@ class MemberCommandsTest {
         Files.writeString(shared.resolve("a.txt"), "first");
         try (RandomAccessFile hole =
                 new RandomAccessFile(shared.resolve("b.iso").toFile(), "rw")) {
-            hole.setLength(256L << 30); // takes no room on the disk, and minutes to hash
+            hole.setLength(8L << 40); // takes no room on the disk, and a minute to hash although it is not read
         }
         FutureTask<CommandLineRunner.Ran> seed =
                 new FutureTask<>(() -> fileswarm.run("seed", shared.toString(), "--bind", "127.0.0.1"));

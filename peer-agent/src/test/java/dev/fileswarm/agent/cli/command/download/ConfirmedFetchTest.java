@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.transfer.Await;
+import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class ConfirmedFetchTest {
     void offer() throws IOException {
         tracker = FakeTracker.start();
         into = Files.createDirectory(folder.resolve("into"));
-        Path file = Files.write(folder.resolve("a.bin"), new byte[SIZE_BYTES]);
+        Path file = Files.write(folder.resolve("a.bin"), TestTree.randomBytes(1, SIZE_BYTES));
         CommandLineRunner anna = runner("anna");
         assertThat(anna.run("register", "anna").status()).isZero();
         peer = Thread.ofVirtual().start(() -> anna.run("peer", "anna"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class StreamToFullDiskTest {
     @BeforeEach
     void offerAFile() throws IOException {
         homes = new AgentHomes(folder);
-        Path file = Files.write(folder.resolve("film.mkv"), new byte[300_000]);
+        Path file = Files.write(folder.resolve("film.mkv"), TestTree.randomBytes(1, 300_000));
         AgentHomes.succeed(homes.online("bob"), "offer", file.toString());
     }
 

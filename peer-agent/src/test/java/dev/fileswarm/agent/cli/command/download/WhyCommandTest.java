@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.transfer.Await;
+import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ class WhyCommandTest {
         succeed(
                 anna,
                 "offer",
-                Files.write(folder.resolve("a.bin"), new byte[32 << 20]).toString());
+                Files.write(folder.resolve("a.bin"), TestTree.randomBytes(1, 32 << 20))
+                        .toString());
     }
 
     @AfterEach
