@@ -45,9 +45,11 @@ class ArchitectureTest {
             Map.entry("tree", Set.of("model", "hash")),
             Map.entry("tree.scan", Set.of("tree", "model", "hash")),
             Map.entry("tree.staging", Set.of("tree", "store", "hash", "model")),
+            Map.entry("tree.reuse", Set.of("tree.staging", "tree", "store", "hash", "model")),
             Map.entry(
                     "tree.share",
                     Set.of(
+                            "tree.reuse",
                             "tree.staging",
                             "tree.scan",
                             "tree",
@@ -107,6 +109,7 @@ class ArchitectureTest {
                     "download.targets",
                     Set.of(
                             "tree.share",
+                            "tree.reuse",
                             "tree.staging",
                             "tree.scan",
                             "tree",

@@ -10,7 +10,9 @@ import dev.fileswarm.agent.download.targets.Meetings;
 import dev.fileswarm.agent.download.targets.OwnChunks;
 import dev.fileswarm.agent.download.targets.StreamDownloads;
 import dev.fileswarm.agent.download.targets.Transfers;
+import dev.fileswarm.agent.download.targets.TreeEstimates;
 import dev.fileswarm.agent.download.targets.TreeIndexes;
+import dev.fileswarm.agent.download.targets.TreeOwners;
 import dev.fileswarm.agent.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.offer.ContentNames;
@@ -71,6 +73,7 @@ import dev.fileswarm.agent.transport.Traffic;
 import dev.fileswarm.agent.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.transport.tcp.TcpTransport;
 import dev.fileswarm.agent.transport.udp.DatagramTransport;
+import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.TreeLibrary;
 import dev.fileswarm.agent.tree.share.TreePublisher;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
@@ -174,10 +177,12 @@ public final class Agent implements AgentService, AutoCloseable {
             this.leftOffers = open(new LeftOffers(catalogue, () -> library.countOffers() + treeLibrary.countPushed()));
             UnfinishedFiles unfinished = open(new UnfinishedFiles(library, sharing));
             DownLine line = new DownLine(traffic);
-            HolderFinder finder = new HolderFinder(tracker, settings.name(), pool::peers, people::owners);
+            TreeOwners treeOwners = new TreeOwners();
+            HolderFinder finder = new HolderFinder(
+                    tracker, settings.name(), pool::peers, content -> people.owners(content, treeOwners.of(content)));
             Transfers transfers =
                     new Transfers(holdings, new OwnChunks(library::find), finder, new PoolDialer(pool), meetings, line);
-            TreeIndexes indexes = new TreeIndexes(store.resolve("indexes"), transfers);
+            TreeIndexes indexes = new TreeIndexes(store.resolve("indexes"), transfers, treeOwners);
             Artifacts artifacts = new Artifacts(
                     tracker,
                     trackerId,
@@ -186,9 +191,14 @@ public final class Agent implements AgentService, AutoCloseable {
                     knownPeers,
                     catalogue,
                     Clock.system());
-            this.trees = new Trees(new TreePublisher(treeLibrary, artifacts), artifacts, indexes);
+            HeldTrees heldTrees = new HeldTrees(treeLibrary);
+            this.trees = new Trees(
+                    new TreePublisher(treeLibrary, artifacts),
+                    artifacts,
+                    indexes,
+                    new TreeEstimates(indexes, heldTrees));
             this.streams = new StreamDownloads(transfers, indexes, store.resolve("streams"));
-            JobTargets targets = new JobTargets(unfinished, transfers, indexes, new TreeSeeder(treeLibrary));
+            JobTargets targets = new JobTargets(unfinished, transfers, indexes, new TreeSeeder(treeLibrary), heldTrees);
             this.jobs =
                     open(new JobManager(catalogue, targets, new FormerFiles(catalogue, unfinished), line, told::say));
             serveLeft();

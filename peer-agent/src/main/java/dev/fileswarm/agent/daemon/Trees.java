@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.download.targets.TreeEstimates;
 import dev.fileswarm.agent.download.targets.TreeIndexes;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
@@ -9,6 +10,7 @@ import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchEstimate;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** The agent's side of {@link TreesService}. */
 @NullMarked
-record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes) implements TreesService {
+record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes, TreeEstimates estimates)
+        implements TreesService {
     @Override
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
@@ -64,6 +67,12 @@ record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes) 
     public String index(FetchRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> indexes.fetch(request, listener).toString());
+    }
+
+    @Override
+    public FetchEstimate estimate(FetchRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> estimates.estimate(request, listener));
     }
 
     private static Reference.Tag parseTag(String tag) throws AgentException {

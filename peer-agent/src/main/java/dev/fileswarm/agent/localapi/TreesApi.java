@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchEstimate;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
@@ -37,6 +38,11 @@ final class TreesApi implements TreesService {
     private static final Endpoint.Streaming<FetchRequest, AgentEvent, String> INDEX = Endpoint.post(
                     "trees/index", FetchRequest.class)
             .returning(String.class)
+            .streaming(AgentEvent.class);
+
+    private static final Endpoint.Streaming<FetchRequest, AgentEvent, FetchEstimate> ESTIMATE = Endpoint.post(
+                    "trees/estimate", FetchRequest.class)
+            .returning(FetchEstimate.class)
             .streaming(AgentEvent.class);
 
     record VersionsQuery(String reference, int limit) {
@@ -73,6 +79,7 @@ final class TreesApi implements TreesService {
         routes.add(TAG, tagging -> trees.tag(tagging.reference(), tagging.tag()));
         routes.add(UNTAG, tagging -> trees.untag(tagging.reference(), tagging.tag()));
         routes.add(REMOVE, removal -> trees.remove(removal.reference(), removal.untag()));
+        routes.addStreaming(ESTIMATE, (request, events, _) -> trees.estimate(request, events::accept));
         routes.addStreaming(INDEX, (request, events, _) -> trees.index(request, events::accept));
     }
 
@@ -109,6 +116,11 @@ final class TreesApi implements TreesService {
     @Override
     public String remove(String reference, boolean untag) throws AgentException, IOException {
         return client.call(REMOVE, new Removal(reference, untag));
+    }
+
+    @Override
+    public FetchEstimate estimate(FetchRequest request, AgentListener listener) throws AgentException, IOException {
+        return client.stream(ESTIMATE, request, listener::on);
     }
 
     @Override

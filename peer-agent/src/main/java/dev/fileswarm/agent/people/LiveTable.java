@@ -81,6 +81,11 @@ final class LiveTable {
                 .toList();
     }
 
+    /** Another peer, if it was online when the tracker last told. */
+    synchronized Optional<PeerInfo> online(PeerName name) {
+        return Optional.ofNullable(online.get(name)).filter(peer -> peer.key() != null && !isSelf(name));
+    }
+
     synchronized Optional<Notice> cameOnline(PeerInfo peer) {
         boolean isNew = online.put(peer.name(), peer) == null;
         return isNew && !isSelf(peer.name())

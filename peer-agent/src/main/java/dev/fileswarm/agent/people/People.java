@@ -31,7 +31,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** What this agent does between people: puts the parts together and answers for them. */
 public final class People implements PeopleService, AutoCloseable {
@@ -204,9 +206,11 @@ public final class People implements PeopleService, AutoCloseable {
                 .toList();
     }
 
-    /** Who offered the content, as the tracker last told; of use while it is away. */
-    public List<PeerInfo> owners(ContentId content) {
-        return table.owners(content);
+    /** Who offered the content or published its tree, as the tracker last told; of use while it is away. */
+    public List<PeerInfo> owners(ContentId content, Optional<PeerName> publisher) {
+        return Stream.concat(table.owners(content).stream(), publisher.flatMap(table::online).stream())
+                .distinct()
+                .toList();
     }
 
     @Override

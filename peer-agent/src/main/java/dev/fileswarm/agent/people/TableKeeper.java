@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.people;
 
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.FileTable;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.time.Clock;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -111,6 +113,10 @@ final class TableKeeper implements AutoCloseable {
             log.warn("cannot read the cached file list: {}", e.getMessage());
             return List.of();
         }
+    }
+
+    Optional<PeerInfo> online(PeerName name) {
+        return table.online(name);
     }
 
     /** Something happened at the tracker. Does not wait. */

@@ -13,6 +13,8 @@ import java.util.List;
  * @param bytes verified bytes that came over the network in this call
  * @param duplicateBytes bytes that came twice
  * @param lastByte the value of the content's last byte, 0 to 255; null where it is not there
+ * @param reusedBytes bytes that did not have to be fetched, since this machine had them or they are zeros
+ * @param wireBytes what the fetched blocks took on the network, after compression and with a tree's index
  * @param tree the tree of which the content is the body; null for a plain file
  */
 public record FetchReport(
@@ -28,6 +30,8 @@ public record FetchReport(
         Integer lastByte,
         List<PeerShare> peers,
         Transports transports,
+        long reusedBytes,
+        long wireBytes,
         @JsonInclude(JsonInclude.Include.NON_NULL) TreeReport tree) {
     public FetchReport(
             String content,
@@ -55,7 +59,28 @@ public record FetchReport(
                 lastByte,
                 peers,
                 transports,
+                0,
+                0,
                 null);
+    }
+
+    public FetchReport withSavings(long reused, long onWire) {
+        return new FetchReport(
+                content,
+                file,
+                complete,
+                heldChunks,
+                chunks,
+                size,
+                bytes,
+                duplicateBytes,
+                seconds,
+                lastByte,
+                peers,
+                transports,
+                reused,
+                onWire,
+                tree);
     }
 
     /** The report of a body as that of its tree, which is complete at the path. */
@@ -73,6 +98,8 @@ public record FetchReport(
                 null,
                 peers,
                 transports,
+                reusedBytes,
+                wireBytes,
                 delivered);
     }
 }

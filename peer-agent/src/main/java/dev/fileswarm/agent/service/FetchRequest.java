@@ -25,6 +25,7 @@ import java.util.List;
  * @param firstPercent the share after which it is paused; null for all at once
  * @param tree the tree of which the content is the body; null for a plain file
  * @param umask that of the command; null to leave permissions to the agent's own
+ * @param reuse absolute paths of files and folders that may have parts of the content
  */
 public record FetchRequest(
         String content,
@@ -37,12 +38,14 @@ public record FetchRequest(
         TransportChoice transport,
         Integer firstPercent,
         @JsonInclude(JsonInclude.Include.NON_NULL) TreeRequest tree,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Umask umask) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Umask umask,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> reuse) {
     public FetchRequest {
         if (content == null || fileName == null || folder == null) {
             throw new IllegalArgumentException("content, file name and folder are needed");
         }
         chunks = chunks == null ? null : List.copyOf(chunks);
+        reuse = reuse == null ? List.of() : List.copyOf(reuse);
     }
 
     public FetchRequest(
@@ -54,13 +57,24 @@ public record FetchRequest(
             boolean force,
             Long patienceSeconds,
             TransportChoice transport) {
-        this(content, fileName, folder, chunks, from, force, patienceSeconds, transport, null, null, null);
+        this(content, fileName, folder, chunks, from, force, patienceSeconds, transport, null, null, null, null);
     }
 
     /** The same, paused after a share; null for to its end. */
     public FetchRequest pausedAfter(Integer percent) {
         return new FetchRequest(
-                content, fileName, folder, chunks, from, force, patienceSeconds, transport, percent, tree, umask);
+                content,
+                fileName,
+                folder,
+                chunks,
+                from,
+                force,
+                patienceSeconds,
+                transport,
+                percent,
+                tree,
+                umask,
+                reuse);
     }
 
     /** The same, with the content as the body of a tree. */
@@ -76,13 +90,46 @@ public record FetchRequest(
                 transport,
                 firstPercent,
                 wanted,
-                umask);
+                umask,
+                reuse);
     }
 
     /** The same, with the permissions of new files set by this umask. */
     public FetchRequest withUmask(Umask mask) {
         return new FetchRequest(
-                content, fileName, folder, chunks, from, force, patienceSeconds, transport, firstPercent, tree, mask);
+                content,
+                fileName,
+                folder,
+                chunks,
+                from,
+                force,
+                patienceSeconds,
+                transport,
+                firstPercent,
+                tree,
+                mask,
+                reuse);
+    }
+
+    /** The same, drawing on these paths too. */
+    public FetchRequest withReuse(List<String> paths) {
+        return new FetchRequest(
+                content,
+                fileName,
+                folder,
+                chunks,
+                from,
+                force,
+                patienceSeconds,
+                transport,
+                firstPercent,
+                tree,
+                umask,
+                paths);
+    }
+
+    public List<Path> reusePaths() {
+        return reuse.stream().map(Path::of).toList();
     }
 
     /** All of a content, from everybody, under the name of an offer: others chose it, and it may be one that hides. */
@@ -103,7 +150,8 @@ public record FetchRequest(
     /** The rest as well. */
     public FetchRequest ofAllChunks() {
         return new FetchRequest(content, fileName, folder, null, from, force, patienceSeconds, transport)
-                .withUmask(umask);
+                .withUmask(umask)
+                .withReuse(reuse);
     }
 
     /** Whether it asks for the finished target, and not only for some chunks. */

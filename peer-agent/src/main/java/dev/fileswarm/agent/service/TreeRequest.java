@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service;
 
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tree that a download fetches, as a signed version describes it.
@@ -9,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * @param id the tree id
  * @param artifact {@code OWNER/NAME}
  * @param size the sum of the sizes of all its files
+ * @param cuts the content id of the cut list; null if the version has none
  * @param include gitignore-style patterns of the paths to fetch; all paths if empty
  * @param exclude patterns of the paths to leave out
  * @param outsideLinks whether links that leave the tree are allowed
@@ -20,9 +22,13 @@ public record TreeRequest(
         long version,
         long size,
         long files,
+        @Nullable String cuts,
         List<String> include,
         List<String> exclude,
         boolean outsideLinks) {
+    /** The attribute of a version that holds the content id of its cut list. */
+    public static final String CUTS_ATTRIBUTE = "cuts";
+
     public TreeRequest {
         if (id == null || artifact == null) throw new IllegalArgumentException("a tree id and an artifact are needed");
         include = include == null ? List.of() : List.copyOf(include);
@@ -37,6 +43,7 @@ public record TreeRequest(
                 version.number(),
                 version.size(),
                 version.files(),
+                version.attributes().get(CUTS_ATTRIBUTE),
                 include,
                 exclude,
                 outsideLinks);

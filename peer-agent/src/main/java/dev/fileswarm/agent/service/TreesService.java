@@ -35,6 +35,10 @@ public interface TreesService {
      */
     String remove(String reference, boolean untag) throws AgentException, IOException, InterruptedException;
 
+    /** Works out what fetching the request's tree would do, without changing its target. */
+    FetchEstimate estimate(FetchRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
     /** Fetches and validates the index of the request's tree, and returns its path on this machine. */
     String index(FetchRequest request, AgentListener listener) throws AgentException, IOException, InterruptedException;
 }

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.tree;
 
-import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -19,7 +19,11 @@ public final class PathFilter {
     private final GlobList includes;
     private final GlobList excludes;
 
-    private PathFilter(GlobList includes, GlobList excludes) {
+    /** By file number. */
+    private final BitSet omittedFiles;
+
+    private PathFilter(GlobList includes, GlobList excludes, BitSet omittedFiles) {
+        this.omittedFiles = omittedFiles;
         this.includes = includes;
         this.excludes = excludes;
     }
@@ -30,21 +34,32 @@ public final class PathFilter {
      * @throws IllegalArgumentException naming the pattern and the reason, if one is malformed
      */
     public static PathFilter of(List<String> includes, List<String> excludes) {
-        return new PathFilter(GlobList.of(includes), GlobList.of(excludes));
+        return new PathFilter(GlobList.of(includes), GlobList.of(excludes), new BitSet());
     }
 
-    /** Whether there are no patterns. */
+    /** The same selection of one tree, less the files with these numbers. */
+    public PathFilter without(BitSet fileNumbers) {
+        BitSet omitted = (BitSet) omittedFiles.clone();
+        omitted.or(fileNumbers);
+        return new PathFilter(includes, excludes, omitted);
+    }
+
     public boolean selectsAll() {
+        return hasNoPatterns() && omittedFiles.isEmpty();
+    }
+
+    private boolean hasNoPatterns() {
         return includes.isEmpty() && excludes.isEmpty();
     }
 
     /** Whether the entry itself is selected. The folders above it need not be: see {@link #entriesOf}. */
     public boolean selects(TreeEntry entry) {
+        if (entry instanceof TreeEntry.File file && omittedFiles.get(file.number())) return false;
         return selects(entry.path(), entry instanceof TreeEntry.Folder);
     }
 
     public boolean selects(String path, boolean isFolder) {
-        if (selectsAll()) return true;
+        if (hasNoPatterns()) return true;
         List<String> names = List.of(path.split("/", -1));
         return (includes.isEmpty() || includes.covers(names, isFolder)) && !excludes.covers(names, isFolder);
     }
@@ -72,10 +87,7 @@ public final class PathFilter {
         if (selectsAll()) return ChunkSet.all(layout.chunkCount());
         ChunkSet chunks = ChunkSet.none(layout.chunkCount());
         for (TreeEntry.File file : index.files()) {
-            if (file.sizeBytes() == 0 || !selects(file)) continue;
-            int first = (int) (file.bodyOffset() / layout.maxChunkLength());
-            int last = (int) ((file.bodyEnd() - 1) / layout.maxChunkLength());
-            for (int chunk = first; chunk <= last; chunk++) chunks.add(new ChunkIndex(chunk));
+            if (selects(file)) BodyRange.chunksOf(index.body(), file).forEach(chunks::add);
         }
         return chunks;
     }

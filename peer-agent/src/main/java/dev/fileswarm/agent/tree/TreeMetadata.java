@@ -2,7 +2,7 @@ package dev.fileswarm.agent.tree;
 
 import java.nio.file.Path;
 
-/** The three files that a holder keeps for one copy of a tree, in a folder of their own. */
+/** The files that a holder keeps for one copy of a tree, in a folder of their own. */
 public record TreeMetadata(Path folder) {
     /** See {@link TreeIndex}. */
     public Path index() {
@@ -12,6 +12,11 @@ public record TreeMetadata(Path folder) {
     /** See {@link BlockHashFile}. */
     public Path blockHashes() {
         return folder.resolve("block-hashes");
+    }
+
+    /** The cut list; absent if the tree has no large file, or if no peer had it. */
+    public Path cuts() {
+        return folder.resolve("cuts");
     }
 
     /** See {@link FileIdentityTable}. */

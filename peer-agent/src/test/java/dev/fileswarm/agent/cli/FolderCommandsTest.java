@@ -120,6 +120,29 @@ class FolderCommandsTest {
     }
 
     @Test
+    void get_updates_in_place_and_says_what_it_reused_and_a_dry_run_changes_nothing() throws IOException {
+        Path large = Files.write(source.resolve("large"), TestTree.randomBytes(count, 1 << 20));
+        Path copy = Files.copy(large, source.resolveSibling("by-other-means"));
+        succeed(anna, "push", source.toString());
+        var first = ben.run("get", name, "--into", into.toString(), "--reuse", copy.toString(), "--json");
+        Files.writeString(source.resolve("test/data.csv"), "changed");
+        Files.delete(source.resolve("newest"));
+        succeed(anna, "push", source.toString());
+
+        var dryRun = ben.run("get", name, "--into", into.toString(), "--dry-run");
+        assertThat(into.resolve(name).resolve("newest")).exists();
+        var update = person(ben, "").run("get", name, "--into", into.toString());
+
+        assertThat(first.out()).contains("\"reusedBytes\":1048576,\"wireBytes\":");
+        assertThat(dryRun.out()).endsWith(": would download at most 14 B of 1.0 MiB, write 1 file and remove 1\n");
+        assertThat(update.out()).contains("(v2): 1.0 MiB reused, 14 B fetched (");
+        assertThat(describe(into.resolve(name))).isEqualTo(describe(source));
+        assertThat(ben.run("get", name, "--reuse", into.resolve("typo").toString())
+                        .status())
+                .isEqualTo(ExitStatus.NOT_FOUND.code());
+    }
+
+    @Test
     void verify_names_each_path_that_differs() throws IOException {
         succeed(anna, "push", source.toString());
         Path copy = tree.writeFolder(into.resolve("copy"));

@@ -222,6 +222,19 @@ class SharedTreesTest {
     }
 
     @Test
+    void without_the_tracker_a_tree_comes_from_its_publisher() throws Exception {
+        ArtifactVersion version = agents.push(source, "model").version();
+        Agent ben = agents.agent("ben");
+        TestAgent.until("anna is known", () -> ben.people().table().online().contains("anna"));
+        assertThat(ben.status().links()).isZero();
+        agents.tracker.away(true);
+
+        ben.fetch(request(version, target), NOBODY);
+
+        assertThat(describe(target)).isEqualTo(describe(source));
+    }
+
+    @Test
     void a_stream_leaves_no_holding_at_the_tracker() throws Exception {
         ArtifactVersion version = agents.push(source, "model").version();
         OutputStream slowReader = new OutputStream() {

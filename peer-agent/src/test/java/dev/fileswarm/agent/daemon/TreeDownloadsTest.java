@@ -421,7 +421,8 @@ class TreeDownloadsTest {
     @Test
     void an_index_that_is_larger_than_its_version_says_is_refused() throws Exception {
         ArtifactVersion real = push(sample());
-        TreeRequest understated = new TreeRequest(real.tree(), "anna/small", 1, 10, 1, List.of(), List.of(), false);
+        TreeRequest understated =
+                new TreeRequest(real.tree(), "anna/small", 1, 10, 1, null, List.of(), List.of(), false);
 
         assertThat(failureOf(() -> ben.fetch(request(real, target).ofTree(understated), NOBODY))
                         .code())

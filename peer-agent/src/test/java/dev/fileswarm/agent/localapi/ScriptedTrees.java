@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchEstimate;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
@@ -47,6 +48,11 @@ final class ScriptedTrees implements TreesService {
 
     @Override
     public String remove(String reference, boolean untag) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public FetchEstimate estimate(FetchRequest request, AgentListener listener) throws AgentException {
         throw notFound();
     }
 

@@ -218,6 +218,7 @@ public final class RunningDownload {
             blocks.set(0, plan.content().layout().blockCount(chunk));
             blocks.andNot(part.missingBlocks(chunk));
             download.foundOnDisk(chunk, blocks);
+            if (part.isCorrupt(chunk)) readChunk(chunk); // a local copy was wrong
         });
     }
 

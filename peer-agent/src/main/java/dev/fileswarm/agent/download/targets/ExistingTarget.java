@@ -9,10 +9,8 @@ import dev.fileswarm.agent.tree.TreePaths;
 import dev.fileswarm.agent.tree.scan.Difference;
 import dev.fileswarm.agent.tree.scan.FolderComparison;
 import dev.fileswarm.agent.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.tree.scan.ScanException;
 import dev.fileswarm.agent.tree.scan.ScanOptions;
 import dev.fileswarm.agent.tree.share.TreePublisher;
-import dev.fileswarm.agent.tree.staging.TreePlacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** Decides what becomes of a file or folder that already has the name of a tree's target. */
+/** Checks a file or folder that has the name of a tree's target, but is no recorded version of it. */
 @NullMarked
 final class ExistingTarget {
     private ExistingTarget() {}
@@ -36,48 +34,45 @@ final class ExistingTarget {
         }
     }
 
-    /**
-     * Returns true if the target needs no download, and false if it is absent or is to be replaced.
-     *
-     * @throws AgentException if it differs and the request does not replace it
-     */
-    static boolean isEqual(TreeDownload download, TreeIndex index, HashProgress progress)
-            throws AgentException, IOException, InterruptedException {
-        Path target = download.request().target();
-        if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) return false;
-        Optional<Difference> difference = firstDifference(download, index, progress);
-        if (difference.isEmpty()) return true;
-        if (download.request().force()) {
-            TreePlacement.requireReplaceable(index, download.filter(), target);
-            return false;
-        }
+    /** Whether the target is a file for a single-file tree, and otherwise a folder. */
+    static boolean hasKindOf(TreeIndex index, Path target) throws IOException {
+        FileStatus.Kind expected = index.isSingleFile() ? FileStatus.Kind.FILE : FileStatus.Kind.FOLDER;
+        return FileStatus.of(target, LinkOption.NOFOLLOW_LINKS).kind() == expected;
+    }
+
+    static void requireNoFolder(Path target) throws AgentException {
+        if (!Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) return;
         throw new AgentException(
                 ErrorCode.FILE_EXISTS,
-                target + " exists and differs from " + download.tree().reference() + " ("
+                target + " is a folder, and --force does not delete folders to make room for a file",
+                "move it away, or choose another name (-o NAME) or folder (--into DIR)");
+    }
+
+    static void requireEqual(TreeDownload download, TreeIndex index, HashProgress progress)
+            throws AgentException, IOException, InterruptedException {
+        Optional<Difference> difference = firstDifference(download, index, progress);
+        if (difference.isEmpty()) return;
+        throw new AgentException(
+                ErrorCode.FILE_EXISTS,
+                download.request().target() + " exists and differs from "
+                        + download.tree().reference() + " ("
                         + TreePaths.quote(difference.get().path()) + ": "
                         + difference.get().kind().description() + ")",
                 "choose another name (-o NAME) or folder (--into DIR), or add --force, which replaces the artifact's own files and deletes no others");
     }
 
-    /** With {@code --force} other files stay anyway, so they are no difference. */
     private static Optional<Difference> firstDifference(TreeDownload download, TreeIndex index, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
         Path target = download.request().target();
-        boolean force = download.request().force();
-        FileStatus.Kind expected = index.isSingleFile() ? FileStatus.Kind.FILE : FileStatus.Kind.FOLDER;
-        if (FileStatus.of(target, LinkOption.NOFOLLOW_LINKS).kind() != expected)
-            return Optional.of(new Difference(".", Difference.Kind.KIND));
+        if (!hasKindOf(index, target)) return Optional.of(new Difference(".", Difference.Kind.KIND));
         ScanOptions options = TreePublisher.scanOptions(List.of(), LinkPolicy.KEEP_OUTSIDE);
         try {
             FolderComparison.compare(index, target, download.filter(), options, progress, difference -> {
-                if (!force || difference.kind() != Difference.Kind.EXTRA) throw new Differs(difference);
+                throw new Differs(difference);
             });
             return Optional.empty();
         } catch (Differs e) {
             return Optional.of(e.difference);
-        } catch (ScanException e) {
-            if (!force) throw e;
-            return Optional.of(new Difference(e.path().toString(), Difference.Kind.CONTENT)); // unreadable, so replaced
         }
     }
 }

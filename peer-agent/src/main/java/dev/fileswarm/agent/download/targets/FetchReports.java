@@ -22,7 +22,8 @@ import java.util.List;
 final class FetchReports {
     private FetchReports() {}
 
-    static FetchReport of(PartFile part, DownloadSummary summary) throws StoreException {
+    /** @param foundBytes what the part file had from earlier runs */
+    static FetchReport of(PartFile part, DownloadSummary summary, long foundBytes) throws StoreException {
         ChunkSet held = part.held();
         Path file = summary.end() instanceof DownloadEnd.Finished finished ? finished.file() : part.partPath();
         long nanos = Math.max(1, summary.duration().toNanos());
@@ -43,7 +44,10 @@ final class FetchReports {
                 nanos / 1e9,
                 lastByte(part, held),
                 peers,
-                Transports.of(summary.carried()));
+                Transports.of(summary.carried()),
+                Math.max(0, part.receivedBytes() - foundBytes - summary.receivedBytes()),
+                summary.wireBytes(),
+                null);
     }
 
     /** @param isKept whether anything came that a later run goes on with */

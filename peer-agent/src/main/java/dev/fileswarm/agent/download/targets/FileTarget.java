@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.download.engine.DownloadEnd;
+import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.DownloadSummary;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
 import dev.fileswarm.agent.service.AgentException;
@@ -8,6 +9,7 @@ import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.HashingEvents;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.Permissions;
 import dev.fileswarm.agent.store.StoreException;
@@ -83,11 +85,18 @@ final class FileTarget implements JobTarget {
         PartFile part =
                 unfinished.open(request, PartOpener.ofFile(request), job.isAwaited(), job.cancellable(listener));
         try {
-            job.opened(part.receivedBytes());
+            long foundBytes = part.receivedBytes();
+            job.opened(foundBytes);
             setPermissions(part);
-            DownloadSummary summary = transfers.run(
-                    Plans.of(request, part), part, new DownloadTarget.ToFile(request.force()), job, listener);
-            FetchReport report = FetchReports.of(part, summary);
+            DownloadPlan plan = Plans.of(request, part);
+            for (SimilarFile similar : SimilarFile.of(request)) {
+                transfers.fetchManifest(request, part, job, listener);
+                similar.copyTo(part, plan.wanted(), new HashingEvents(request.fileName(), job.cancellable(listener)));
+                transfers.holdings().announce(request.contentId());
+            }
+            DownloadSummary summary =
+                    transfers.run(plan, part, new DownloadTarget.ToFile(request.force()), job, listener);
+            FetchReport report = FetchReports.of(part, summary, foundBytes);
             boolean isFinished = summary.end() instanceof DownloadEnd.Finished;
             if (isFinished) unfinished.finished(part, request.fileName());
             return new JobResult(report, isFinished);

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.download.targets;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -14,12 +15,19 @@ public final class JobTargets {
     private final Transfers transfers;
     private final TreeIndexes indexes;
     private final TreeSeeder seeder;
+    private final HeldTrees heldTrees;
 
-    public JobTargets(UnfinishedFiles unfinished, Transfers transfers, TreeIndexes indexes, TreeSeeder seeder) {
+    public JobTargets(
+            UnfinishedFiles unfinished,
+            Transfers transfers,
+            TreeIndexes indexes,
+            TreeSeeder seeder,
+            HeldTrees heldTrees) {
         this.unfinished = unfinished;
         this.transfers = transfers;
         this.indexes = indexes;
         this.seeder = seeder;
+        this.heldTrees = heldTrees;
     }
 
     /** Fails if the request is malformed. */
@@ -32,7 +40,7 @@ public final class JobTargets {
     public JobTarget of(FetchRequest request) {
         return request.tree() == null
                 ? new FileTarget(request, unfinished, transfers)
-                : new TreeTarget(request, unfinished, transfers, indexes, seeder);
+                : new TreeTarget(request, unfinished, transfers, indexes, seeder, heldTrees);
     }
 
     /** Returns the finished files that are served without being offered. */

@@ -46,6 +46,13 @@ public final class OwnChunks {
         }
     }
 
+    /** Returns whether the part file has its manifest, or could get it from what this peer shares. */
+    boolean provideManifest(PartFile part) throws StoreException {
+        Optional<ContentSource> own =
+                shared.apply(part.content()).filter(source -> !source.held().isEmpty());
+        return part.manifest().isPresent() || (own.isPresent() && hasManifest(part, own.get()));
+    }
+
     private static boolean hasManifest(PartFile part, ContentSource own) throws StoreException {
         if (part.manifest().isPresent()) return true;
         try {

@@ -93,7 +93,8 @@ public final class StreamDownloads {
                 return FetchReports.of(
                         part,
                         transfers.run(
-                                plan, part, new DownloadTarget.ToStream(out), JobControl.NONE, listener.apply(part)));
+                                plan, part, new DownloadTarget.ToStream(out), JobControl.NONE, listener.apply(part)),
+                        0);
             } finally {
                 part.discard();
                 transfers.holdings().announce(plan.content()); // the engine has announced chunks that are gone now

@@ -9,11 +9,13 @@ import dev.fileswarm.agent.download.engine.DownloadTarget;
 import dev.fileswarm.agent.download.engine.PeerDialer;
 import dev.fileswarm.agent.download.engine.RunningDownload;
 import dev.fileswarm.agent.download.engine.SourceFinder;
+import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.offer.Holdings;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.time.Clock;
@@ -89,6 +91,15 @@ public final class Transfers {
                 case DownloadEnd.Finished _, DownloadEnd.Streamed _, DownloadEnd.ChosenChunksFetched _ -> summary;
             };
         }
+    }
+
+    /** Gets the manifest of a reserved content and no chunk, so that local data can be verified before peers are asked. */
+    void fetchManifest(FetchRequest request, PartFile part, JobControl job, AgentListener listener)
+            throws AgentException, StoreException, InterruptedException {
+        if (ownChunks.provideManifest(part)) return;
+        DownloadPlan plan = Plans.of(request, part.content())
+                .chunks(ChunkSet.none(part.content().layout().chunkCount()));
+        run(plan, part, new DownloadTarget.InPlace(), MetadataPhase.of(job), MetadataPhase.of(request, listener));
     }
 
     /** If the caller is interrupted, this cancels the engine and waits until it has stopped writing. */

@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.download.targets;
 
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
@@ -11,7 +14,9 @@ import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeId;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreePaths;
+import dev.fileswarm.agent.tree.reuse.CutList;
 import dev.fileswarm.agent.tree.staging.TreeSelection;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,6 +51,22 @@ record TreeDownload(FetchRequest request, TreeRequest tree, TreeSelection select
 
     TreeId id() {
         return selection.id();
+    }
+
+    /** The id of the version's cut list. One that is malformed or too long for the body is ignored. */
+    Optional<ContentId> cutList() {
+        try {
+            return Optional.ofNullable(tree.cuts())
+                    .map(ContentId::parse)
+                    .filter(id -> id.sizeBytes()
+                            <= CutList.maxSizeBytes(request.contentId().sizeBytes()));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    PeerName owner() {
+        return Objects.requireNonNull(Reference.parse(tree.artifact()).owner());
     }
 
     boolean isDescribedBy(TreeIndex index) {

@@ -1,7 +1,8 @@
 package dev.fileswarm.agent.download.targets;
 
+import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
-import dev.fileswarm.agent.download.engine.RunningDownload;
+import dev.fileswarm.agent.hash.StreamHasher;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.offer.Holdings;
 import dev.fileswarm.agent.serve.PartFileSource;
@@ -15,6 +16,7 @@ import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.tree.InvalidIndexException;
 import dev.fileswarm.agent.tree.TreeId;
 import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.share.MetadataSource;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -22,14 +24,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches the indexes of trees into a cache in the home. Thread-safe. */
+/** Fetches the indexes and cut lists of trees into a cache in the home. Thread-safe. */
 @NullMarked
 public final class TreeIndexes {
     private static final Logger log = LoggerFactory.getLogger(TreeIndexes.class);
@@ -39,11 +42,16 @@ public final class TreeIndexes {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
+    private static final Duration NEEDED_CUT_LIST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SPARE_CUT_LIST_TIMEOUT = Duration.ofSeconds(1);
+
     private final Path folder;
     private final Transfers transfers;
+    private final TreeOwners owners;
 
     /** Deletes the indexes that have not been used for a week. */
-    public TreeIndexes(Path folder, Transfers transfers) {
+    public TreeIndexes(Path folder, Transfers transfers, TreeOwners owners) {
+        this.owners = owners;
         this.folder = folder;
         this.transfers = transfers;
         if (Files.isDirectory(folder)) evict(Instant.now().minus(KEEP_UNUSED));
@@ -75,10 +83,17 @@ public final class TreeIndexes {
     /** Fetches the index unless it is cached, and checks it against the format and against the signed version. */
     TreeIndex open(TreeDownload download, JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
+        return open(download, job, listener, _ -> {});
+    }
+
+    /** Also reports the bytes that crossed the network. */
+    TreeIndex open(TreeDownload download, JobControl job, AgentListener listener, LongConsumer wireBytes)
+            throws AgentException, IOException, InterruptedException {
         try {
             download.id().requireWithinLimits();
+            owners.remember(download);
             Path file = fileOf(download.id());
-            ensureCached(download, job, listener);
+            ensureCached(download, job, listener, wireBytes);
             Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
             TreeIndex index = TreeIndex.open(file);
             if (download.isDescribedBy(index)) return index;
@@ -90,14 +105,15 @@ public final class TreeIndexes {
     }
 
     /** Waits while another caller fetches the same index. */
-    private void ensureCached(TreeDownload download, JobControl job, AgentListener listener)
+    private void ensureCached(TreeDownload download, JobControl job, AgentListener listener, LongConsumer wireBytes)
             throws AgentException, IOException, InterruptedException {
         Path file = fileOf(download.id());
         Long timeoutSeconds = download.request().patienceSeconds();
         long startNanos = System.nanoTime();
         while (!Files.exists(file) || !TreeId.of(file).equals(download.id())) {
             try {
-                transfer(download, job, listener);
+                wireBytes.accept(transfer(
+                        download, Plans.of(download.request(), download.id().index()), file, job, listener));
                 return;
             } catch (AgentException e) {
                 if (!e.is(ErrorCode.CONTENT_BEING_FETCHED)) throw e;
@@ -108,54 +124,67 @@ public final class TreeIndexes {
                         "gave up: the index of " + download.tree().reference() + " has not arrived",
                         "fileswarm why tells what its download waits for");
             }
-            job.cancellable(listener).on(indexPhase(download, "another download is fetching the index"));
+            job.cancellable(listener)
+                    .on(MetadataPhase.event(download.request(), "another download is fetching the index"));
             Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    private void transfer(TreeDownload download, JobControl job, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        ContentId content = download.id().index();
-        try (ContentsUnderWay.Place _ = transfers.reserve(
-                        content, "the index of " + download.tree().reference());
-                PartFile part = PartFile.open(
-                        Files.createDirectories(folder), download.id().toString(), content);
-                Holdings.Registration _ = transfers.holdings().serve(new PartFileSource(part))) {
-            transfers.run(
-                    Plans.of(download.request(), content),
-                    part,
-                    new DownloadTarget.ToFile(true),
-                    withoutData(job),
-                    asIndexPhase(download, listener));
+    /** Where the cut list of a version is once it has been fetched; null if the version names no plausible one. */
+    @Nullable
+    Path cutListOf(TreeDownload download) {
+        return download.cutList().map(this::fileOfCutList).orElse(null);
+    }
+
+    private Path fileOfCutList(ContentId content) {
+        return folder.resolve("cuts-" + content);
+    }
+
+    /**
+     * Fetches the cut list unless it is cached. A download can do without it, so this waits only briefly for a holder.
+     *
+     * @param isNeeded whether the list would save fetching data now
+     */
+    Optional<MetadataSource> fetchCutList(
+            TreeDownload download, boolean isNeeded, JobControl job, AgentListener listener, LongConsumer wireBytes)
+            throws IOException, InterruptedException {
+        ContentId content = download.cutList().orElse(null);
+        if (content == null) return Optional.empty();
+        Path file = fileOfCutList(content);
+        try {
+            if (!Files.exists(file) || !new StreamHasher().hash(file).equals(content)) {
+                Files.deleteIfExists(file);
+                DownloadPlan plan = Plans.of(download.request(), content)
+                        .patience(isNeeded ? NEEDED_CUT_LIST_TIMEOUT : SPARE_CUT_LIST_TIMEOUT);
+                wireBytes.accept(transfer(download, plan, file, job, listener));
+            }
+            Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+            return Optional.of(new MetadataSource(content, file));
+        } catch (AgentException e) {
+            log.info("The cut list of {} was not fetched: {}", download.tree().reference(), e.getMessage());
+            if (isNeeded)
+                listener.on(new AgentEvent.Note(
+                        "changed files are downloaded whole: no peer online has the version's cut list"));
+            return Optional.empty();
         }
     }
 
-    /** The index is not data of the target, so its arrival does not make the job worth keeping. */
-    private static JobControl withoutData(JobControl job) {
-        return new JobControl() {
-            @Override
-            public void requireWanted() {
-                job.requireWanted();
-            }
-
-            @Override
-            public void engineStarted(RunningDownload engine) {
-                job.engineStarted(engine);
-            }
-        };
-    }
-
-    /** Reports the index as a phase in which none of the tree has arrived, so that a progress bar does not fill twice. */
-    private static AgentListener asIndexPhase(TreeDownload download, AgentListener listener) {
-        return event -> {
-            if (event instanceof AgentEvent.Progress progress) {
-                listener.on(indexPhase(download, progress.waitingFor()));
-            }
-        };
-    }
-
-    private static AgentEvent indexPhase(TreeDownload download, @Nullable String waitingFor) {
-        return new AgentEvent.Progress(
-                "index", 0, download.request().contentId().sizeBytes(), 0, null, List.of(), waitingFor);
+    /** Returns the bytes that crossed the network. */
+    private long transfer(TreeDownload download, DownloadPlan plan, Path file, JobControl job, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        try (ContentsUnderWay.Place _ = transfers.reserve(
+                        plan.content(), "the index of " + download.tree().reference());
+                PartFile part = PartFile.open(
+                        Files.createDirectories(folder), file.getFileName().toString(), plan.content());
+                Holdings.Registration _ = transfers.holdings().serve(new PartFileSource(part))) {
+            return transfers
+                    .run(
+                            plan,
+                            part,
+                            new DownloadTarget.ToFile(true),
+                            MetadataPhase.of(job),
+                            MetadataPhase.of(download.request(), listener))
+                    .wireBytes();
+        }
     }
 }

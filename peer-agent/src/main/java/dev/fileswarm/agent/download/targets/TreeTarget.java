@@ -14,47 +14,57 @@ import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.HashingEvents;
 import dev.fileswarm.agent.service.TreeProblems;
-import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.TreeReport;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.SafeFileName;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tree.InvalidIndexException;
-import dev.fileswarm.agent.tree.TreeId;
 import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.reuse.LocalFill;
+import dev.fileswarm.agent.tree.reuse.ReuseMap;
 import dev.fileswarm.agent.tree.scan.ScanException;
-import dev.fileswarm.agent.tree.share.IndexSource;
+import dev.fileswarm.agent.tree.share.HeldTrees;
+import dev.fileswarm.agent.tree.share.MetadataSource;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
 import dev.fileswarm.agent.tree.staging.StagedTree;
-import dev.fileswarm.agent.tree.staging.TreeSelection;
+import dev.fileswarm.agent.tree.staging.UpdatePlan;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A folder, or the single file of an artifact. The index is fetched first; the body then goes into a staging folder, which
- * is checked against the index and renamed. An existing target that equals the tree is adopted.
+ * A folder, or the single file of an artifact. The index is fetched first. The body then goes into a staging folder, from this
+ * machine where possible, is checked against the index, and becomes the target or updates it.
  */
 @NullMarked
-final class TreeTarget implements JobTarget, PartOpener {
+final class TreeTarget implements JobTarget {
     private final FetchRequest request;
     private final UnfinishedFiles unfinished;
     private final Transfers transfers;
     private final TreeIndexes indexes;
     private final TreeSeeder seeder;
+    private final HeldTrees heldTrees;
+
+    /** Of the index and the cut list. */
+    private final AtomicLong metadataWireBytes = new AtomicLong();
 
     TreeTarget(
             FetchRequest request,
             UnfinishedFiles unfinished,
             Transfers transfers,
             TreeIndexes indexes,
-            TreeSeeder seeder) {
+            TreeSeeder seeder,
+            HeldTrees heldTrees) {
         this.request = request;
         this.unfinished = unfinished;
         this.transfers = transfers;
         this.indexes = indexes;
         this.seeder = seeder;
+        this.heldTrees = heldTrees;
     }
 
     /** Whether an existing target is in the way is known only once the index is here. */
@@ -69,29 +79,7 @@ final class TreeTarget implements JobTarget, PartOpener {
 
     @Override
     public PartialData partialData() {
-        return new PartialData(request, unfinished, this);
-    }
-
-    @Override
-    public PartFile open(HashProgress checking) throws StoreException {
-        TreeSelection selection = selection();
-        Runnable heartbeat = () -> checking.hashed(0, request.contentId().sizeBytes());
-        return PartFile.open(
-                request.folderPath(),
-                request.fileName(),
-                request.contentId(),
-                checking,
-                path -> StagedTree.open(path, indexes.fileOf(selection.id()), selection, heartbeat));
-    }
-
-    @Override
-    public boolean accepts(PartFile open) {
-        return open.data() instanceof StagedTree staged && staged.selection().equals(selection());
-    }
-
-    private TreeSelection selection() {
-        TreeRequest tree = Objects.requireNonNull(request.tree());
-        return new TreeSelection(TreeId.parse(tree.id()), tree.include(), tree.exclude());
+        return new PartialData(request, unfinished, new StagingOpener(request, indexes, null));
     }
 
     @Override
@@ -101,17 +89,22 @@ final class TreeTarget implements JobTarget, PartOpener {
         requireAvailable();
         try (ContentsUnderWay.Place _ =
                         transfers.reserve(request.contentId(), request.target().toString());
-                TreeIndex index = indexes.open(download, job, listener)) {
+                TreeIndex index = indexes.open(download, job, listener, metadataWireBytes::addAndGet);
+                TreeUpdate update = new TreeUpdate(download, index, heldTrees, hashing(job, listener))) {
             download.requireAcceptable(index);
-            TreeSeeder.Arrival arrival =
-                    new TreeSeeder.Arrival(download.tree(), request.target(), index, indexes.fileOf(download.id()));
-            if (ExistingTarget.isEqual(download, index, hashing(job, listener)))
-                return adopt(download, arrival, job, listener);
-            seeder.forgetDeleted(request.target());
-            try (Holdings.Registration _ =
-                    transfers.holdings().serve(new IndexSource(download.id(), arrival.indexFile()))) {
-                return transfer(download, arrival, job, listener);
-            }
+            update.examineTarget();
+            TreeSeeder.Arrival arrival = new TreeSeeder.Arrival(
+                    download.tree(),
+                    request.target(),
+                    index,
+                    indexes.fileOf(download.id()),
+                    indexes.cutListOf(download),
+                    update.needed());
+            JobResult result = update.isUpToDate()
+                    ? adopt(download, arrival, job, listener)
+                    : transfer(download, arrival, update, job, listener);
+            if (result.isFinished()) update.edited().ifPresent(edited -> listener.on(keptEdits(edited)));
+            return result;
         } catch (InvalidIndexException e) {
             partialData().abandon(true);
             job.opened(0); // nothing is left to resume
@@ -123,13 +116,17 @@ final class TreeTarget implements JobTarget, PartOpener {
         }
     }
 
+    private static AgentEvent keptEdits(UpdatePlan.Sample edited) {
+        return new AgentEvent.Note("kept your changes to " + edited + "; --force discards them");
+    }
+
     private JobResult adopt(TreeDownload download, TreeSeeder.Arrival arrival, JobControl job, AgentListener listener)
             throws IOException, InterruptedException {
         job.opened(request.contentId().sizeBytes());
         partialData().abandon(true);
         request.left().forgetMap();
-        if (download.filter().selectsAll()) seeder.adopt(arrival, hashing(job, listener));
-        listener.on(new AgentEvent.Note(request.target() + " is here already, and was verified"));
+        if (arrival.present().selectsAll()) seeder.adopt(arrival, hashing(job, listener));
+        listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
         TreeIndex index = arrival.index();
         ChunkSet chunks = download.filter().chunksOf(index);
         FetchReport report = new FetchReport(
@@ -145,42 +142,78 @@ final class TreeTarget implements JobTarget, PartOpener {
                 null,
                 List.of(),
                 null);
-        return new JobResult(
-                report.ofTree(request.target(), download.report(new FileProgress(index, download.filter()), index)),
-                true);
+        return delivered(
+                report.withSavings(download.filter().bytesOf(index), 0),
+                download,
+                new FileProgress(index, download.filter()),
+                index);
     }
 
     private JobResult transfer(
-            TreeDownload download, TreeSeeder.Arrival arrival, JobControl job, AgentListener listener)
+            TreeDownload download,
+            TreeSeeder.Arrival arrival,
+            TreeUpdate update,
+            JobControl job,
+            AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        ChunkSet needed = download.filter().chunksOf(arrival.index());
-        FileProgress files = new FileProgress(arrival.index(), download.filter());
-        PartFile part = unfinished.open(request, this, job.isAwaited(), job.cancellable(listener));
+        seeder.forgetDeleted(request.target());
+        ChunkSet needed = arrival.present().chunksOf(arrival.index());
+        FileProgress files = new FileProgress(arrival.index(), arrival.present());
+        PartOpener opener = new StagingOpener(request, indexes, update.untouched());
+        PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
+        List<Holdings.Registration> served = new ArrayList<>();
         boolean isPlacing = false;
         try {
-            job.opened(part.receivedBytes());
+            long foundBytes = part.receivedBytes();
+            job.opened(foundBytes);
+            served.add(
+                    transfers.holdings().serve(new MetadataSource(download.id().index(), arrival.indexFile())));
+            ReuseMap local = update.findLocalData(isNeeded -> {
+                Optional<MetadataSource> cutList =
+                        indexes.fetchCutList(download, isNeeded, job, listener, metadataWireBytes::addAndGet);
+                cutList.map(transfers.holdings()::serve).ifPresent(served::add);
+                return cutList.map(MetadataSource::file);
+            });
+            if (!local.isEmpty()) {
+                transfers.fetchManifest(request, part, job, listener);
+                LocalFill.run(local, part, needed, hashing(job, listener));
+                transfers.holdings().announce(request.contentId());
+            }
             DownloadSummary summary = transfers.run(
                     Plans.of(request, part, needed),
                     part,
                     new DownloadTarget.InPlace(),
                     job,
                     files.addTo(listener, part));
-            FetchReport report = FetchReports.of(part, summary);
+            FetchReport report = FetchReports.of(part, summary, foundBytes);
             if (request.firstPercent() != null) return new JobResult(report, false);
-
             isPlacing = true;
-            StagedTree staged = (StagedTree) part.data();
-            Manifest manifest = part.manifest().orElseThrow();
-            staged.complete(manifest, (_, _) -> job.requireWanted());
-            part.finish(request.force(), needed);
-            seeder.seed(arrival, staged.metadata(), manifest);
-            return new JobResult(report.ofTree(request.target(), download.report(files, arrival.index())), true);
+            place(part, needed, arrival, update, job);
+            return delivered(report, download, files, arrival.index());
         } finally {
+            served.forEach(Holdings.Registration::close);
             unfinished.release(part);
             if (isPlacing)
                 unfinished.closeFailed(request); // after a failure here, the next run verifies the files again
             transfers.holdings().announce(request.contentId());
         }
+    }
+
+    private void place(PartFile part, ChunkSet needed, TreeSeeder.Arrival arrival, TreeUpdate update, JobControl job)
+            throws IOException, InterruptedException {
+        StagedTree staged = (StagedTree) part.data();
+        Manifest manifest = part.manifest().orElseThrow();
+        staged.complete(manifest, update.plan().orElse(null), request.umask(), (_, _) -> job.requireWanted());
+        part.finish(request.force(), needed);
+        seeder.seed(arrival, staged.metadata(), manifest);
+    }
+
+    private JobResult delivered(FetchReport ofBody, TreeDownload download, FileProgress files, TreeIndex index) {
+        TreeReport tree = download.report(files, index);
+        // The body has padding, and of a part it has the neighbours' bytes.
+        FetchReport report = ofBody.withSavings(
+                Math.min(ofBody.reusedBytes(), tree.size()), ofBody.wireBytes() + metadataWireBytes.get());
+        return new JobResult(report.ofTree(request.target(), tree), true);
     }
 
     private HashProgress hashing(JobControl job, AgentListener listener) {

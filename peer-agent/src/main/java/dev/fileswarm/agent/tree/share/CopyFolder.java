@@ -76,8 +76,13 @@ record CopyFolder(Path path) {
 
     /** Makes the metadata durable, before the record refers to it. */
     void sync() throws IOException {
-        for (Path file :
-                List.of(metadata().index(), metadata().blockHashes(), metadata().identities(), manifestFile())) {
+        for (Path file : List.of(
+                metadata().index(),
+                metadata().blockHashes(),
+                metadata().identities(),
+                metadata().cuts(),
+                manifestFile())) {
+            if (file.equals(metadata().cuts()) && !Files.exists(file)) continue;
             try (SteadyFile opened = SteadyFile.openForReading(file)) {
                 opened.force(true);
             }

@@ -16,6 +16,7 @@ import dev.fileswarm.agent.tree.FileIdentityTable;
 import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.staging.FormerVersion;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The files of a {@link TreeCopy}, seen through its open metadata. Thread-safe. */
 final class OpenCopy implements Closeable {
@@ -76,6 +78,21 @@ final class OpenCopy implements Closeable {
 
     Manifest manifest() {
         return manifest;
+    }
+
+    FormerVersion asFormerVersion() {
+        return new FormerVersion(index, blockHashes, identities);
+    }
+
+    Optional<Path> findUnchanged(TreeEntry.File file) {
+        try {
+            Path path = locate(file);
+            return isRecorded(file, FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS))
+                    ? Optional.of(path)
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     byte[] blockHashes(BlockRun run) throws IOException {

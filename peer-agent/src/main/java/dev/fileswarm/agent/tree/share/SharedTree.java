@@ -39,7 +39,8 @@ final class SharedTree implements ContentSource {
     private final ContentId body;
     private final CopyFolder folder;
     private final Path root;
-    private final IndexSource index;
+
+    private final List<MetadataSource> metadata;
     private final CopyHandle handle;
     private final Listener listener;
 
@@ -64,8 +65,14 @@ final class SharedTree implements ContentSource {
         this.body = ContentId.parse(copy.body());
         this.folder = folder;
         this.root = copy.origin() == TreeCopy.Origin.SNAPSHOT ? folder.snapshot() : Path.of(copy.path());
-        this.index =
-                new IndexSource(TreeId.parse(copy.tree()), folder.metadata().index());
+        MetadataSource index = new MetadataSource(
+                TreeId.parse(copy.tree()).index(), folder.metadata().index());
+        this.metadata = copy.cuts() == null
+                ? List.of(index)
+                : List.of(
+                        index,
+                        new MetadataSource(
+                                ContentId.parse(copy.cuts()), folder.metadata().cuts()));
         this.handle = new CopyHandle(copy, root, folder);
         this.listener = listener;
         this.corrupt = ChunkSet.none(body.layout().chunkCount());
@@ -85,8 +92,13 @@ final class SharedTree implements ContentSource {
         return root;
     }
 
-    IndexSource index() {
-        return index;
+    /** The index, and the cut list if this copy has it. */
+    List<MetadataSource> metadata() {
+        return metadata;
+    }
+
+    LeasedCopy lease() throws IOException {
+        return new LeasedCopy(copy, handle.lease());
     }
 
     @Override

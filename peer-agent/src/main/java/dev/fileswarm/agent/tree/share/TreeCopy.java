@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param artifact {@code OWNER/NAME}
  * @param tree the tree id
  * @param body the content id of the body
+ * @param cuts the content id of the cut list; null if this copy has none
  * @param path the absolute path that was pushed or downloaded to
  * @param include with {@code exclude}, the patterns of a partial download
  * @param heldChunks the chunks of the body that a partial download can serve, in hex; null for all
@@ -29,6 +30,7 @@ public record TreeCopy(
         long version,
         String tree,
         String body,
+        @Nullable String cuts,
         String path,
         List<String> include,
         List<String> exclude,
@@ -44,13 +46,14 @@ public record TreeCopy(
         DOWNLOADED
     }
 
-    static TreeCopy pushed(ArtifactVersion version, Path path, PushRequest request) {
+    static TreeCopy pushed(ArtifactVersion version, @Nullable ContentId cuts, Path path, PushRequest request) {
         return new TreeCopy(
                 request.snapshot() ? Origin.SNAPSHOT : Origin.PUSHED,
                 version.owner() + "/" + version.name(),
                 version.number(),
                 version.tree(),
                 version.body(),
+                cuts == null ? null : cuts.toString(),
                 path.toString(),
                 List.of(),
                 List.of(),
@@ -59,13 +62,14 @@ public record TreeCopy(
                 0);
     }
 
-    static TreeCopy downloaded(TreeRequest request, ContentId body, Path path, ChunkSet held) {
+    static TreeCopy downloaded(TreeRequest request, ContentId body, boolean hasCuts, Path path, ChunkSet held) {
         return new TreeCopy(
                 Origin.DOWNLOADED,
                 request.artifact(),
                 request.version(),
                 request.id(),
                 body.toString(),
+                hasCuts ? request.cuts() : null,
                 path.toString(),
                 request.include(),
                 request.exclude(),
@@ -76,7 +80,7 @@ public record TreeCopy(
 
     TreeCopy missingSince(long millis) {
         return new TreeCopy(
-                origin, artifact, version, tree, body, path, include, exclude, heldChunks, followsLinks, millis);
+                origin, artifact, version, tree, body, cuts, path, include, exclude, heldChunks, followsLinks, millis);
     }
 
     /** Such as {@code anna/model:v7}. */

@@ -110,6 +110,11 @@ public final class TreeLibrary implements AutoCloseable {
                 .map(tree -> tree.folder().metadata());
     }
 
+    /** The copies in the order in which they were added. */
+    List<SharedTree> served() {
+        return List.copyOf(trees);
+    }
+
     /** Whether all of the tree is served from this path. */
     boolean isServed(String treeId, Path path) {
         return trees.stream()
@@ -176,7 +181,7 @@ public final class TreeLibrary implements AutoCloseable {
     public Optional<String> nameOf(ContentId content) {
         for (SharedTree tree : trees) {
             if (tree.content().equals(content)) return Optional.of(tree.copy().reference());
-            if (tree.index().content().equals(content))
+            if (tree.metadata().stream().anyMatch(source -> source.content().equals(content)))
                 return Optional.of("the index of " + tree.copy().reference());
         }
         return Optional.empty();
@@ -242,13 +247,13 @@ public final class TreeLibrary implements AutoCloseable {
         SharedTree tree = new SharedTree(copy, copyFolder, this::heldChanged);
         trees.add(tree);
         if (copy.missingSinceMillis() != 0) return;
-        holdings.serve(tree.index());
+        tree.metadata().forEach(holdings::serve);
         holdings.serve(tree);
     }
 
     private void stopServing(SharedTree tree) {
         trees.remove(tree);
-        holdings.forget(tree.index());
+        tree.metadata().forEach(holdings::forget);
         holdings.forget(tree);
         tree.close();
     }

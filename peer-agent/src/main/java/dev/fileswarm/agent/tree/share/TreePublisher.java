@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tree.share;
 
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.serve.OwnFiles;
 import dev.fileswarm.agent.service.AgentException;
@@ -13,6 +14,7 @@ import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.TreeProblems;
+import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tree.BlockHashFile;
@@ -20,6 +22,7 @@ import dev.fileswarm.agent.tree.FileIdentityTable;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreeMetadata;
+import dev.fileswarm.agent.tree.reuse.CutListWriter;
 import dev.fileswarm.agent.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.tree.scan.ScanException;
 import dev.fileswarm.agent.tree.scan.ScanOptions;
@@ -28,11 +31,14 @@ import dev.fileswarm.agent.tree.scan.ScanSummary;
 import dev.fileswarm.agent.tree.scan.Snapshots;
 import dev.fileswarm.agent.tree.scan.TreeScanner;
 import dev.fileswarm.agent.tree.staging.DiskSync;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Pushes a folder or a file: scans it, publishes the version, and serves it. Thread-safe. */
 public final class TreePublisher {
@@ -65,8 +71,9 @@ public final class TreePublisher {
         boolean isAdded = false;
         try {
             HashProgress progress = new HashingEvents(target.name().value(), listener);
-            ScanResult scan = TreeScanner.scan(
-                    source, options, folder.metadata(), trees.metadataAt(source).orElse(null), progress);
+            TreeMetadata previous = trees.metadataAt(source).orElse(null);
+            ScanResult scan = TreeScanner.scan(source, options, folder.metadata(), previous, progress);
+            ContentId cuts = writeCutList(source, folder, request.rehash() ? null : previous, progress);
             try (BlockHashFile blockHashes =
                     BlockHashFile.openReadOnly(folder.metadata().blockHashes())) {
                 folder.writeManifest(blockHashes.manifest(scan.body()));
@@ -80,8 +87,8 @@ public final class TreePublisher {
                     summary.totalFileBytes(),
                     summary.fileCount(),
                     request.message(),
-                    Map.of());
-            trees.add(TreeCopy.pushed(published.version(), source, request), folder);
+                    cuts == null ? Map.of() : Map.of(TreeRequest.CUTS_ATTRIBUTE, cuts.toString()));
+            trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
             isAdded = true;
             Path servedFrom = request.snapshot() ? folder.snapshot() : source;
             return new PushReport(
@@ -103,6 +110,17 @@ public final class TreePublisher {
         String removed = artifacts.remove(reference, untag).toString();
         trees.withdraw(List.of(removed));
         return removed;
+    }
+
+    private static @Nullable ContentId writeCutList(
+            Path source, CopyFolder folder, @Nullable TreeMetadata previous, HashProgress progress)
+            throws IOException, InterruptedException {
+        try {
+            return CutListWriter.write(source, folder.metadata(), previous, progress)
+                    .orElse(null);
+        } catch (EOFException | NoSuchFileException e) {
+            throw ScanException.changed(source);
+        }
     }
 
     private static PushTarget parseTarget(String name) throws AgentException {

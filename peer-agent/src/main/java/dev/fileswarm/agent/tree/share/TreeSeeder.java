@@ -22,6 +22,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +36,19 @@ public final class TreeSeeder {
         this.trees = trees;
     }
 
-    /** A tree that is at its target, with its validated index. */
-    public record Arrival(TreeRequest request, Path target, TreeIndex index, Path indexFile) {}
+    /**
+     * A tree that is at its target, with its validated index.
+     *
+     * @param cutList where the verified cut list is if it could be fetched; null if the version has none
+     * @param present selects the files that the target has as the tree has them
+     */
+    public record Arrival(
+            TreeRequest request,
+            Path target,
+            TreeIndex index,
+            Path indexFile,
+            @Nullable Path cutList,
+            PathFilter present) {}
 
     /** Fills the block hashes and identities of a new copy, and returns the manifest of its body. */
     private interface HashSource {
@@ -81,10 +93,17 @@ public final class TreeSeeder {
             folder = trees.createFolder();
             TreeMetadata metadata = folder.metadata();
             linkOrCopy(arrival.indexFile(), metadata.index());
+            Path cutList = arrival.cutList();
+            if (cutList != null && Files.exists(cutList)) linkOrCopy(cutList, metadata.cuts());
             ChunkSet held = servableChunks(arrival);
             folder.writeManifest(hashes.fill(metadata));
             trees.add(
-                    TreeCopy.downloaded(arrival.request(), arrival.index().body(), realPath(arrival.target()), held),
+                    TreeCopy.downloaded(
+                            arrival.request(),
+                            arrival.index().body(),
+                            Files.exists(metadata.cuts()),
+                            realPath(arrival.target()),
+                            held),
                     folder);
             folder = null;
         } catch (IOException | UncheckedIOException e) {
@@ -97,8 +116,7 @@ public final class TreeSeeder {
     /** The chunks that lie wholly within the selected files. */
     private static ChunkSet servableChunks(Arrival arrival) {
         TreeIndex index = arrival.index();
-        PathFilter filter =
-                PathFilter.of(arrival.request().include(), arrival.request().exclude());
+        PathFilter filter = arrival.present();
         ChunkSet held = filter.chunksOf(index);
         if (filter.selectsAll()) return held;
         for (TreeEntry.File file : index.files()) {

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.store.PartData;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.store.Umask;
 import dev.fileswarm.agent.tree.BlockHashFile;
 import dev.fileswarm.agent.tree.BodyCheck;
 import dev.fileswarm.agent.tree.BodyRange;
@@ -28,10 +29,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The body of a tree while it is downloaded: the bytes go straight into the tree's files in a {@link StagingFolder}.
@@ -41,7 +46,13 @@ public final class StagedTree implements PartData {
     private final StagingFolder staging;
     private final FileStatus stagingStatus;
     private final TreeSelection selection;
-    private final PathFilter filter;
+    private final Path target;
+    private final UntouchedFiles untouched;
+
+    /** The files that the target will have as the tree has them: the kept and the written. */
+    private final PathFilter needed;
+
+    private final PathFilter written;
     private final TreeIndex index;
     private final BlockHashFile blockHashes;
     private final Spill spill;
@@ -50,6 +61,13 @@ public final class StagedTree implements PartData {
     @GuardedBy("itself")
     private final BitSet created = new BitSet();
 
+    /** Chunks whose hashes were computed from received bytes that a kept file, not the staging folder, is said to have. */
+    private final Set<ChunkIndex> unwritten = ConcurrentHashMap.newKeySet();
+
+    // Set by complete() for finish().
+    private volatile @Nullable UpdatePlan plan;
+    private volatile @Nullable Umask umask;
+
     private final String mark = UUID.randomUUID().toString();
 
     /** Held for writing while the files move to the target. */
@@ -57,11 +75,16 @@ public final class StagedTree implements PartData {
 
     private Path root; // guarded by rootLock
 
-    private StagedTree(StagingFolder staging, TreeSelection selection, TreeIndex index) throws IOException {
+    private StagedTree(
+            StagingFolder staging, Path target, TreeSelection selection, UntouchedFiles untouched, TreeIndex index)
+            throws IOException {
         this.staging = staging;
         this.stagingStatus = FileStatus.of(staging.path(), LinkOption.NOFOLLOW_LINKS);
         this.selection = selection;
-        this.filter = selection.filter();
+        this.target = target;
+        this.untouched = untouched;
+        this.needed = untouched.needed(selection.filter());
+        this.written = untouched.written(selection.filter());
         this.index = index;
         this.spill = new Spill(staging.spill());
         this.root = staging.content();
@@ -72,17 +95,27 @@ public final class StagedTree implements PartData {
     /**
      * Opens or creates a staging folder, and fails if its file system cannot hold the selection.
      *
+     * @param planned null to go on with what the staging folder has recorded
      * @param heartbeat called before and during the work on what an earlier run left; may throw to cancel
      */
-    public static StagedTree open(Path path, Path indexFile, TreeSelection selection, Runnable heartbeat)
+    public static StagedTree open(
+            Path path,
+            Path target,
+            Path indexFile,
+            TreeSelection selection,
+            @Nullable UntouchedFiles planned,
+            Runnable heartbeat)
             throws IOException {
         StagingFolder staging = StagingFolder.open(path);
         if (staging.isResumed()) heartbeat.run();
         TreeIndex index = TreeIndex.open(indexFile);
         try {
-            Preflight.check(index, selection.filter(), staging);
-            staging.prepare(index, selection, heartbeat);
-            return new StagedTree(staging, selection, index);
+            UntouchedFiles untouched = planned == null ? UntouchedFiles.load(staging.untouched()) : planned;
+            PathFilter written = untouched.written(selection.filter());
+            Preflight.check(index, written, staging);
+            untouched.save(staging.untouched());
+            staging.prepare(index, selection, written, heartbeat);
+            return new StagedTree(staging, target, selection, untouched, index);
         } catch (IOException | RuntimeException e) {
             index.close();
             throw e;
@@ -91,6 +124,10 @@ public final class StagedTree implements PartData {
 
     public TreeSelection selection() {
         return selection;
+    }
+
+    public UntouchedFiles untouched() {
+        return untouched;
     }
 
     /** The block hashes and identities, from {@link #finish} until {@link #close}. It has no index. */
@@ -103,14 +140,12 @@ public final class StagedTree implements PartData {
         access(data, offset, new Access() {
             @Override
             public void selected(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                boolean wasCreated;
-                synchronized (created) {
-                    wasCreated = created.get(file.number());
+                if (isKept(file)) {
+                    unwritten.add(chunkAt(file.bodyOffset() + fileOffset));
+                    return;
                 }
-                StagedFiles.write(path, file, wasCreated, part, fileOffset);
-                synchronized (created) {
-                    created.set(file.number());
-                }
+                StagedFiles.write(path, file, wasCreated(file), part, fileOffset);
+                markCreated(file);
             }
 
             @Override
@@ -137,6 +172,38 @@ public final class StagedTree implements PartData {
         });
     }
 
+    @Override
+    public boolean reserveHole(long offset, long lengthBytes) throws IOException {
+        List<TreeEntry.File> files = index.filesIn(offset, lengthBytes);
+        if (files.stream().anyMatch(this::isKept)) return false;
+        for (TreeEntry.File file : files) {
+            if (!written.selects(file) || wasCreated(file)) continue;
+            StagedFiles.resize(BodyRange.locate(index, staging.content(), file), file);
+            markCreated(file);
+        }
+        return true;
+    }
+
+    private boolean isKept(TreeEntry.File file) {
+        return untouched.kept().get(file.number());
+    }
+
+    private boolean wasCreated(TreeEntry.File file) {
+        synchronized (created) {
+            return created.get(file.number());
+        }
+    }
+
+    private void markCreated(TreeEntry.File file) {
+        synchronized (created) {
+            created.set(file.number());
+        }
+    }
+
+    private ChunkIndex chunkAt(long bodyOffset) {
+        return new ChunkIndex((int) (bodyOffset / index.body().layout().maxChunkLength()));
+    }
+
     private interface Access {
         void selected(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
 
@@ -149,8 +216,9 @@ public final class StagedTree implements PartData {
             BodyRange.split(index, offset, buffer, new BodyRange.Visitor() {
                 @Override
                 public void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                    if (filter.selects(file))
-                        access.selected(BodyRange.locate(index, root, file), file, fileOffset, part);
+                    if (needed.selects(file))
+                        access.selected(
+                                BodyRange.locate(index, isKept(file) ? target : root, file), file, fileOffset, part);
                     else access.other(file.bodyOffset() + fileOffset, part);
                 }
 
@@ -164,8 +232,10 @@ public final class StagedTree implements PartData {
         }
     }
 
+    /** Without recorded hashes, {@link #complete} reads the chunk back, which proves that the kept files have its bytes. */
     @Override
     public void verified(ChunkIndex chunk, byte[] hashes) throws IOException {
+        if (unwritten.contains(chunk)) return;
         blockHashes.write(BlockHashRepair.firstBlock(index.body(), chunk), hashes);
     }
 
@@ -190,23 +260,31 @@ public final class StagedTree implements PartData {
     /**
      * Proves that the index describes the verified chunks truthfully, then adds the empty files and the links.
      *
+     * @param update how {@link #finish} is to change the target; null if it creates the target
+     * @param mask for new files and folders; null to leave them to this process's umask
      * @throws InvalidIndexException if a file id of the index disagrees with the body
      */
-    public void complete(Manifest manifest, HashProgress progress) throws IOException, InterruptedException {
-        ChunkSet chunks = filter.chunksOf(index);
+    public void complete(Manifest manifest, @Nullable UpdatePlan update, @Nullable Umask mask, HashProgress progress)
+            throws IOException, InterruptedException {
+        plan = update;
+        umask = mask;
+        ChunkSet chunks = needed.chunksOf(index);
         if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
         try {
-            BodyCheck.verify(index, staging.content(), blockHashes, filter, progress);
+            BodyCheck.verify(index, staging.content(), blockHashes, written, progress);
         } catch (InvalidIndexException e) {
             // The index is at fault only if the files still are what arrived.
             throw BlockHashRepair.rehash(blockHashes, manifest, chunks, this::read, progress) ? e : changed();
         }
+        if (mask != null && !index.isSingleFile()) mask.applyToFolder(staging.content());
         try (FileIdentityTable identities = FileIdentityTable.open(staging.identities())) {
-            for (TreeEntry entry : filter.entriesOf(index)) {
+            for (TreeEntry entry : written.entriesOf(index)) {
                 Path staged = BodyRange.locate(index, staging.content(), entry);
                 switch (entry) {
-                    case TreeEntry.Folder _ -> {}
-                    case TreeEntry.File file -> identities.put(file.number(), completeFile(staged, file));
+                    case TreeEntry.Folder _ -> {
+                        if (mask != null) mask.applyToFolder(staged);
+                    }
+                    case TreeEntry.File file -> identities.put(file.number(), completeFile(staged, file, mask));
                     case TreeEntry.Link link -> {
                         Files.deleteIfExists(staged); // from a run that ended just before the rename
                         SymbolicLinks.create(staged, link.target());
@@ -216,14 +294,22 @@ public final class StagedTree implements PartData {
         }
     }
 
-    private FileIdentity completeFile(Path staged, TreeEntry.File file) throws IOException {
+    private FileIdentity completeFile(Path staged, TreeEntry.File file, @Nullable Umask mask) throws IOException {
         if (file.sizeBytes() == 0) StagedFiles.resize(staged, file);
+        if (mask != null) mask.applyToFile(staged, file.isExecutable());
         FileIdentity identity = FileIdentity.of(staged, LinkOption.NOFOLLOW_LINKS);
         if (identity.sizeBytes() != file.sizeBytes()) throw changed();
         return identity;
     }
 
     private StoreException changed() {
+        if (!untouched.kept().isEmpty()) {
+            return new StoreException(
+                    StoreException.Kind.DISK_FAILED,
+                    target,
+                    "a file in " + target + " or its staging folder has changed since it was verified",
+                    "repeat the command; if it fails again, add --force, which checks every file");
+        }
         return new StoreException(
                 StoreException.Kind.DISK_FAILED,
                 staging.path(),
@@ -233,25 +319,35 @@ public final class StagedTree implements PartData {
 
     /** Call {@link #complete} first. */
     @Override
-    public void finish(Path target, boolean replace) throws IOException {
-        DiskSync.sync(staging.content(), index, filter);
-        boolean movesFiles = index.isSingleFile() || Files.exists(target, LinkOption.NOFOLLOW_LINKS);
+    public void finish(Path finalPath, boolean replace) throws IOException {
+        DiskSync.sync(staging.content(), index, written);
+        UpdatePlan update = plan;
         rootLock.writeLock().lock();
         try {
-            TreePlacement.place(index, filter, staging, target, replace);
+            if (update == null) TreePlacement.create(index, staging, target, replace);
+            else apply(update);
             root = target;
         } finally {
             rootLock.writeLock().unlock();
         }
-        if (movesFiles) updateChangeTimes(target);
+        if (update != null || index.isSingleFile()) updateChangeTimes();
+    }
+
+    private void apply(UpdatePlan update) throws IOException {
+        try (FileIdentityTable identities = FileIdentityTable.open(staging.identities())) {
+            update.requireCurrent(identities);
+        }
+        TreePlacement.update(index, update, staging, umask);
+        DiskSync.sync(target, index, written);
+        Folders.deleteRecursively(staging.content());
     }
 
     /** Moving a file changes its ctime. A file that has changed in any other way keeps its old identity, and is suspect. */
-    private void updateChangeTimes(Path target) throws IOException {
+    private void updateChangeTimes() throws IOException {
         try (FileIdentityTable identities = FileIdentityTable.open(staging.identities())) {
             for (TreeEntry.File file : index.files()) {
                 Path path = BodyRange.locate(index, target, file);
-                if (!filter.selects(file) || !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) continue;
+                if (!needed.selects(file) || !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) continue;
                 FileIdentity now = FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS);
                 boolean wasOnlyMoved = identities
                         .get(file.number())

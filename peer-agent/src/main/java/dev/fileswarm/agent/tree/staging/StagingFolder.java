@@ -21,10 +21,11 @@ import java.util.Iterator;
 import java.util.Objects;
 
 /**
- * The folder {@code .NAME.ID8.part} beside the target, which only its owner can enter. It holds:
+ * The folder {@code .NAME.ID8.tree.part} beside the target, which only its owner can enter. It holds:
  *
  * <pre>
  * selection      the tree id on the first line, then a line for each pattern
+ * untouched      in an update, the files that stay as they are in the target
  * content        the selected files and folders; links are added last
  * block-hashes   the hashes of the body's blocks, as far as they were computed on arrival
  * identities     those of the files once they are complete
@@ -82,6 +83,10 @@ record StagingFolder(Path path, boolean isResumed) {
         return new TreeMetadata(path).identities();
     }
 
+    Path untouched() {
+        return path.resolve("untouched");
+    }
+
     Path spill() {
         return path.resolve("spill");
     }
@@ -97,9 +102,10 @@ record StagingFolder(Path path, boolean isResumed) {
      * Makes {@link #content} fit the selection, and creates its folders. If an earlier run has left files of the same tree,
      * those that are still selected are kept, and every selected file gets its final size so that it can be verified.
      *
+     * @param written the selected files that the target does not keep
      * @param heartbeat called now and then while files of an earlier run are looked at; may throw to cancel
      */
-    void prepare(TreeIndex index, TreeSelection selection, Runnable heartbeat) throws IOException {
+    void prepare(TreeIndex index, TreeSelection selection, PathFilter written, Runnable heartbeat) throws IOException {
         Path selectionFile = path.resolve("selection");
         String wanted = describe(selection);
         String found = Files.exists(selectionFile)
@@ -112,7 +118,7 @@ record StagingFolder(Path path, boolean isResumed) {
         }
         if (!index.isSingleFile()) createFolder(content());
         int count = 0;
-        for (TreeEntry entry : selection.filter().entriesOf(index)) {
+        for (TreeEntry entry : written.entriesOf(index)) {
             if (isResumed && ++count % HEARTBEAT_ENTRIES == 0) heartbeat.run();
             Path staged = BodyRange.locate(index, content(), entry);
             if (entry instanceof TreeEntry.Folder) createFolder(staged);

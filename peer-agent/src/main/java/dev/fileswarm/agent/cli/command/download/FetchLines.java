@@ -45,7 +45,13 @@ public final class FetchLines {
         String version = tree == null
                 ? ""
                 : " (" + tree.reference().substring(tree.reference().lastIndexOf(':') + 1) + ")";
+        if (report.reusedBytes() > 0 && report.bytes() > 0) return version + ": " + savings(report) + ", ";
         return version + ": " + what + (report.bytes() == 0 ? "" : speed(report)) + sources(report.peers()) + ", ";
+    }
+
+    static String savings(FetchReport report) {
+        return Sizes.of(report.reusedBytes()) + " reused, " + Sizes.of(report.bytes()) + " fetched ("
+                + Sizes.of(report.wireBytes()) + " on the wire)";
     }
 
     private static String sources(List<PeerShare> peers) {

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = "Download files or artifacts",
         footer = {
             "",
-            "Downloads from all peers that have the data and verifies every chunk. If no peer has it, get waits for one. Run the same command again to resume an interrupted download.",
+            "Downloads from all peers that have the data and verifies every chunk. If no peer has it, get waits for one. Run the same command again to resume an interrupted download. A folder that holds another version of the artifact is updated in place.",
             "",
             "Examples:",
             "  fileswarm get big.iso",
@@ -86,6 +86,9 @@ public final class GetCommand extends Command {
             description = "Download in the background.")
     boolean background;
 
+    @Option(names = "--dry-run", description = "Show how much would be downloaded, and change nothing.")
+    boolean dryRun;
+
     @Option(names = "--seed", description = "Keep serving the download to other peers afterwards.")
     boolean seed;
 
@@ -103,7 +106,7 @@ public final class GetCommand extends Command {
         requireCompatibleOptions();
         limits.requireSense();
         Destination destination = Destination.of(surroundings(), into, outputPath);
-        GetQueue.Transfer transfer = transfer(destination);
+        GetQueue.Transfer transfer = prepared(destination);
         if (operands.size() > 1) requireFitForSeveral(destination);
         limits.requireNoAgent(home());
         try {
@@ -121,6 +124,8 @@ public final class GetCommand extends Command {
         refuseIf(isStdout && confirmAt != null, "-o -", "--confirm-at");
         refuseIf(isStdout && background, "-o -", "--background");
         refuseIf(isStdout && seed, "-o -", "--seed");
+        refuseIf(isStdout && (dryRun || !options.reuse.isEmpty()), "-o -", dryRun ? "--dry-run" : "--reuse");
+        refuseIf(dryRun && (background || seed), "--dry-run", seed ? "--seed" : "--background");
         refuseIf(background && confirmAt != null, "--background", "--confirm-at");
     }
 
@@ -158,7 +163,7 @@ public final class GetCommand extends Command {
         };
         runThroughAgent(new GetQueue(resolved.wanted(), destination, transfer, onResult, failures));
 
-        if (!results.isEmpty() && !background && !destination.isStdout()) noteSeeding();
+        if (!results.isEmpty() && !background && !dryRun && !destination.isStdout()) noteSeeding();
         failures.endIfAny();
         if (!resolved.isBatch()) results.getFirst().print(output());
         output().result(
@@ -189,6 +194,13 @@ public final class GetCommand extends Command {
                         isSeeding
                                 ? "seeding while the agent runs; see \"fileswarm shares\""
                                 : "not seeding; add --seed to serve it to other peers");
+    }
+
+    private GetQueue.Transfer prepared(Destination destination) {
+        List<String> reuse = options.reusePaths(surroundings());
+        if (dryRun) return (agent, request) -> DryRun.of(agent, request.withReuse(reuse), new AgentReporter(output()));
+        GetQueue.Transfer transfer = transfer(destination);
+        return (agent, request) -> transfer.run(agent, destination.prepare(request.withReuse(reuse)));
     }
 
     private GetQueue.Transfer transfer(Destination destination) {

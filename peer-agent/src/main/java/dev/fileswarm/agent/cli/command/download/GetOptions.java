@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.ChunkNumbers;
+import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.model.ChunkIndex;
@@ -12,6 +14,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.transfer.TransportChoice;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -30,7 +33,7 @@ final class GetOptions {
     @Nullable
     String chunks;
 
-    @Option(names = "--force", description = "Overwrite an existing file; in a folder, only the artifact's own paths.")
+    @Option(names = "--force", description = "Overwrite an existing file, or your changes to an artifact's files.")
     boolean force;
 
     @Option(
@@ -49,6 +52,22 @@ final class GetOptions {
 
     @Option(names = "--outside-links", description = "Allow links that point outside the artifact.")
     boolean outsideLinks;
+
+    @Option(
+            names = "--reuse",
+            paramLabel = "PATH",
+            description = "Copy matching data from this file or folder; repeatable.")
+    List<Path> reuse = List.of();
+
+    /** Returns the paths of {@code --reuse} as absolute ones, and fails if one does not exist. */
+    List<String> reusePaths(Surroundings surroundings) {
+        List<Path> paths = reuse.stream().map(surroundings::resolve).toList();
+        for (Path path : paths) {
+            if (!Files.exists(path))
+                throw MissingPath.failure(path, "file-not-found", "file or folder", "check the path of --reuse");
+        }
+        return paths.stream().map(Path::toString).toList();
+    }
 
     /** Fails on values that are wrong whatever the tracker answers. */
     void validate() throws AgentException {

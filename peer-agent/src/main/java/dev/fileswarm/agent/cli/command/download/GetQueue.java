@@ -69,7 +69,7 @@ final class GetQueue {
                     "will not overwrite " + request.target() + ", which this command has just downloaded",
                     "download the other one separately, with -o NAME");
         }
-        results.accept(transfer.run(agent, destination.prepare(request)));
+        results.accept(transfer.run(agent, request));
         if (!destination.isStdout()) saved.put(request.target(), request.content());
     }
 }

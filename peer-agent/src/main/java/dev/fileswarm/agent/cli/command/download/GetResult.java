@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The result of one download of {@code get}. */
 @NullMarked
-sealed interface GetResult {
+interface GetResult {
     /** Prints the result as text. */
     void print(Output output);
 
@@ -27,7 +27,13 @@ sealed interface GetResult {
         @Override
         public void print(Output output) {
             if (output.isForPerson() && !verbose) FetchLines.printSummary(output, shownPath, report);
-            else FetchLines.details(report.file(), report).forEach(output::line);
+            else printDetails(output);
+        }
+
+        /** The line that scripts read stays as it is, so the savings go to standard error. */
+        private void printDetails(Output output) {
+            FetchLines.details(report.file(), report).forEach(output::line);
+            if (report.bytes() > 0 && (verbose || report.reusedBytes() > 0)) output.note(FetchLines.savings(report));
         }
 
         @Override

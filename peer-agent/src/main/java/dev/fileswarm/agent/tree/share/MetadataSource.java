@@ -14,24 +14,27 @@ import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.transfer.ContentSource;
-import dev.fileswarm.agent.tree.TreeId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the index of a tree from a file in the home, which never changes. Thread-safe. */
-public final class IndexSource implements ContentSource {
+/** Serves the index or the cut list of a tree from a file in the home, which never changes. Thread-safe. */
+public final class MetadataSource implements ContentSource {
     private final ContentId content;
     private final Path file;
 
     @GuardedBy("this")
     private @Nullable Manifest manifest;
 
-    public IndexSource(TreeId tree, Path file) {
-        this.content = tree.index();
+    public MetadataSource(ContentId content, Path file) {
+        this.content = content;
         this.file = file;
+    }
+
+    public Path file() {
+        return file;
     }
 
     @Override

@@ -1,0 +1,46 @@
+package dev.fileswarm.agent.cli.command.download;
+
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.FetchEstimate;
+import dev.fileswarm.agent.service.FetchRequest;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Reports what a download would do, without doing it. */
+@NullMarked
+record DryRun(FetchEstimate estimate) implements GetResult {
+    /** A plain file is not examined: how much of it is reused shows only while it is downloaded. */
+    static GetResult of(AgentService agent, FetchRequest request, AgentListener listener)
+            throws IOException, AgentException, InterruptedException {
+        if (request.tree() != null) return new DryRun(agent.trees().estimate(request, listener));
+        long sizeBytes = request.contentId().sizeBytes();
+        return new DryRun(new FetchEstimate(request.target().toString(), sizeBytes, sizeBytes, 1, 0));
+    }
+
+    @Override
+    public void print(Output output) {
+        if (estimate.fetchBytes() == 0 && estimate.filesWritten() == 0 && estimate.filesRemoved() == 0) {
+            output.line(estimate.file() + ": nothing to download");
+            return;
+        }
+        output.line(estimate.file() + ": would download at most "
+                + Sizes.of(Math.min(estimate.fetchBytes(), estimate.size()))
+                + " of " + Sizes.of(estimate.size()) + ", write " + Count.of(estimate.filesWritten(), "file")
+                + (estimate.filesRemoved() == 0 ? "" : " and remove " + estimate.filesRemoved()));
+    }
+
+    @Override
+    public Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>(RecordFields.of(estimate));
+        fields.put("dryRun", true);
+        return fields;
+    }
+}

@@ -1,0 +1,42 @@
+package dev.fileswarm.agent.download.targets;
+
+import dev.fileswarm.agent.download.engine.RunningDownload;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchRequest;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A transfer of something other than a target's data: an index, a cut list or a manifest. */
+@NullMarked
+final class MetadataPhase {
+    private MetadataPhase() {}
+
+    /** Metadata is not data of the target, so its arrival does not make the job worth keeping. */
+    static JobControl of(JobControl job) {
+        return new JobControl() {
+            @Override
+            public void requireWanted() {
+                job.requireWanted();
+            }
+
+            @Override
+            public void engineStarted(RunningDownload engine) {
+                job.engineStarted(engine);
+            }
+        };
+    }
+
+    /** Reports a phase in which none of the target has arrived, so that a progress bar does not fill twice. */
+    static AgentListener of(FetchRequest request, AgentListener listener) {
+        return event -> {
+            if (event instanceof AgentEvent.Progress progress) listener.on(event(request, progress.waitingFor()));
+        };
+    }
+
+    static AgentEvent event(FetchRequest request, @Nullable String waitingFor) {
+        String state = request.tree() == null ? "fetching-manifest" : "index";
+        return new AgentEvent.Progress(state, 0, request.contentId().sizeBytes(), 0, null, List.of(), waitingFor);
+    }
+}

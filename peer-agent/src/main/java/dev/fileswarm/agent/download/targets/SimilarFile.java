@@ -1,0 +1,113 @@
+package dev.fileswarm.agent.download.targets;
+
+import dev.fileswarm.agent.hash.ChunkHasher;
+import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.hash.ProgressCounter;
+import dev.fileswarm.agent.model.BlockRun;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkLayout;
+import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.Digest;
+import dev.fileswarm.agent.model.Manifest;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.store.PartFile;
+import dev.fileswarm.agent.store.SteadyFile;
+import dev.fileswarm.agent.store.StoreException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gives the download of a plain file the blocks that another file has at the same offsets, such as the file it replaces. */
+@NullMarked
+final class SimilarFile {
+    private static final Logger log = LoggerFactory.getLogger(SimilarFile.class);
+
+    /** A smaller file is fetched in less time than asking for its hashes first would take. */
+    private static final long MIN_BYTES = 256 << 10;
+
+    /** Up to this size, every chunk that differs is compared block by block. */
+    private static final long ALWAYS_COMPARED_BYTES = 16 << 20;
+
+    /** In a larger file only chunks this close to an equal one are, so that an unrelated file is not copied in vain. */
+    private static final int NEAR_CHUNKS = 16;
+
+    private static final int RUN_BLOCKS = 64;
+
+    private final Path path;
+
+    private SimilarFile(Path path) {
+        this.path = path;
+    }
+
+    /** The files that a request names for reuse, directly or by their folder, and the file that it replaces. */
+    static List<SimilarFile> of(FetchRequest request) {
+        if (request.contentId().sizeBytes() < MIN_BYTES) return List.of();
+        Stream<Path> named = request.reusePaths().stream()
+                .map(path -> Files.isDirectory(path) ? path.resolve(request.fileName()) : path);
+        return Stream.concat(named, request.force() ? Stream.of(request.target()) : Stream.empty())
+                .filter(path -> Files.isRegularFile(path) && path.toFile().length() >= MIN_BYTES)
+                .map(SimilarFile::new)
+                .toList();
+    }
+
+    /**
+     * Copies the equal chunks, and the chunks that may have equal blocks. The engine finds those corrupt, asks a peer for their
+     * block hashes, and fetches only the blocks that differ. The part file must know its manifest.
+     */
+    void copyTo(PartFile part, ChunkSet wanted, HashProgress listener) throws StoreException, InterruptedException {
+        try (SteadyFile file = SteadyFile.openForReading(path.toRealPath())) {
+            ChunkSet chunks = worthCopying(file, part, wanted, listener);
+            ProgressCounter progress = new ProgressCounter(part.content().sizeBytes(), listener);
+            for (int chunk : chunks.indexes().toArray()) copy(file, new ChunkIndex(chunk), part, progress);
+        } catch (StoreException e) {
+            throw e;
+        } catch (IOException e) {
+            log.info("{} is not reused: {}", path, e.toString());
+        }
+    }
+
+    private ChunkSet worthCopying(SteadyFile file, PartFile part, ChunkSet wanted, HashProgress progress)
+            throws IOException, InterruptedException {
+        ChunkLayout layout = part.content().layout();
+        long sizeBytes = Files.size(path);
+        ChunkSet candidates = wanted.copy();
+        candidates.removeAll(part.held());
+        candidates.removeAll(part.partial());
+        for (int number : candidates.indexes().toArray()) {
+            ChunkIndex chunk = new ChunkIndex(number);
+            if (layout.chunkOffset(chunk) + layout.chunkLength(chunk) > sizeBytes) candidates.remove(chunk);
+        }
+        if (layout.sizeBytes() <= ALWAYS_COMPARED_BYTES) return candidates;
+
+        Manifest manifest = part.manifest().orElseThrow();
+        byte[] hashes = ChunkHasher.hash(layout, candidates, file::read, progress);
+        BitSet near = new BitSet();
+        candidates
+                .indexes()
+                .filter(number -> manifest.hashOf(new ChunkIndex(number)).matches(hashes, number * Digest.BYTES))
+                .forEach(number -> near.set(Math.max(0, number - NEAR_CHUNKS), number + NEAR_CHUNKS + 1));
+        ChunkSet chosen = ChunkSet.none(layout.chunkCount());
+        candidates.indexes().filter(near::get).mapToObj(ChunkIndex::new).forEach(chosen::add);
+        return chosen;
+    }
+
+    private static void copy(SteadyFile file, ChunkIndex chunk, PartFile part, ProgressCounter progress)
+            throws IOException {
+        ChunkLayout layout = part.content().layout();
+        int blocks = layout.blockCount(chunk);
+        for (int first = 0; first < blocks; first += RUN_BLOCKS) {
+            BlockRun run = new BlockRun(chunk, first, Math.min(RUN_BLOCKS, blocks - first));
+            ByteBuffer data = ByteBuffer.allocate((int) layout.lengthOf(run));
+            file.read(data, layout.offsetOf(run));
+            part.accept(run, data.flip());
+            progress.add(data.capacity());
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.fileswarm.agent.download.targets;
+
+import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.store.PartFile;
+import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.tree.TreeId;
+import dev.fileswarm.agent.tree.staging.StagedTree;
+import dev.fileswarm.agent.tree.staging.TreeSelection;
+import dev.fileswarm.agent.tree.staging.UntouchedFiles;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the staging folder of a request for a tree.
+ *
+ * @param untouched null to continue with the files that the staging folder has recorded
+ */
+@NullMarked
+record StagingOpener(
+        FetchRequest request, TreeIndexes indexes, @Nullable UntouchedFiles untouched) implements PartOpener {
+    @Override
+    public PartFile open(HashProgress checking) throws StoreException {
+        TreeSelection selection = selection();
+        Runnable heartbeat = () -> checking.hashed(0, request.contentId().sizeBytes());
+        return PartFile.open(
+                request.folderPath(),
+                request.fileName(),
+                request.contentId(),
+                checking,
+                path -> StagedTree.open(
+                        path, request.target(), indexes.fileOf(selection.id()), selection, untouched, heartbeat));
+    }
+
+    @Override
+    public boolean accepts(PartFile open) {
+        return open.data() instanceof StagedTree staged
+                && staged.selection().equals(selection())
+                && (untouched == null || staged.untouched().equals(untouched));
+    }
+
+    private TreeSelection selection() {
+        TreeRequest tree = Objects.requireNonNull(request.tree());
+        return new TreeSelection(TreeId.parse(tree.id()), tree.include(), tree.exclude());
+    }
+}

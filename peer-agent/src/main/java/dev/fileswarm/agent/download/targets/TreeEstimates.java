@@ -1,0 +1,48 @@
+package dev.fileswarm.agent.download.targets;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchEstimate;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.HashingEvents;
+import dev.fileswarm.agent.service.TreeProblems;
+import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.reuse.ReuseMap;
+import dev.fileswarm.agent.tree.scan.ScanException;
+import dev.fileswarm.agent.tree.share.HeldTrees;
+import dev.fileswarm.agent.tree.share.MetadataSource;
+import dev.fileswarm.agent.tree.staging.UpdatePlan;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Works out what the download of a tree would do. Fetches the tree's metadata, and writes nothing outside the home. Thread-safe. */
+@NullMarked
+public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
+    /** Fails where the download would be refused. */
+    public FetchEstimate estimate(FetchRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        TreeDownload download = TreeDownload.of(request);
+        try (TreeIndex index = indexes.open(download, JobControl.NONE, listener);
+                TreeUpdate update =
+                        new TreeUpdate(download, index, heldTrees, new HashingEvents(request.fileName(), listener))) {
+            download.requireAcceptable(index);
+            update.examineTarget();
+            String target = request.target().toString();
+            long sizeBytes = download.filter().bytesOf(index);
+            if (update.isUpToDate()) return new FetchEstimate(target, sizeBytes, 0, 0, 0);
+            ReuseMap local = update.findLocalData(isNeeded -> isNeeded
+                    ? indexes.fetchCutList(download, true, JobControl.NONE, listener, _ -> {})
+                            .map(MetadataSource::file)
+                    : Optional.empty());
+            long fetchBytes = local.missingBytes(update.needed().chunksOf(index));
+            UpdatePlan plan = update.plan().orElse(null);
+            return plan == null
+                    ? new FetchEstimate(
+                            target, sizeBytes, fetchBytes, new FileProgress(index, download.filter()).total(), 0)
+                    : new FetchEstimate(target, sizeBytes, fetchBytes, plan.countWritten(), plan.countRemoved());
+        } catch (ScanException e) {
+            throw TreeProblems.of(e);
+        }
+    }
+}

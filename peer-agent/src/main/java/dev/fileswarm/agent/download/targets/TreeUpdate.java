@@ -1,0 +1,125 @@
+package dev.fileswarm.agent.download.targets;
+
+import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.tree.PathFilter;
+import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.reuse.ReuseMap;
+import dev.fileswarm.agent.tree.reuse.ReuseSearch;
+import dev.fileswarm.agent.tree.share.HeldTrees;
+import dev.fileswarm.agent.tree.share.LeasedCopy;
+import dev.fileswarm.agent.tree.staging.KeptFiles;
+import dev.fileswarm.agent.tree.staging.UntouchedFiles;
+import dev.fileswarm.agent.tree.staging.UpdatePlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What this machine already has of a tree: at the target, in other trees that the agent holds, and in the paths of {@code --reuse}. */
+@NullMarked
+final class TreeUpdate implements AutoCloseable {
+    /** Fetches the version's cut list, if it has one that a peer holds. */
+    interface CutListFetch {
+        /** Returns the file. A list that is not needed now is only fetched to be passed on. */
+        Optional<Path> fetch(boolean isNeeded) throws IOException, InterruptedException;
+    }
+
+    private final TreeDownload download;
+    private final TreeIndex index;
+    private final HeldTrees heldTrees;
+    private final HashProgress progress;
+    private final List<LeasedCopy> leases = new ArrayList<>();
+
+    /** Null if the target is created as a whole, or was found equal without a record. */
+    private @Nullable UpdatePlan plan;
+
+    private boolean isUpToDate;
+
+    TreeUpdate(TreeDownload download, TreeIndex index, HeldTrees heldTrees, HashProgress progress) {
+        this.download = download;
+        this.index = index;
+        this.heldTrees = heldTrees;
+        this.progress = progress;
+    }
+
+    /** Compares an existing target with the tree, and fails if the download may not change it. Call this first. */
+    void examineTarget() throws AgentException, IOException, InterruptedException {
+        Path target = download.request().target();
+        boolean force = download.request().force();
+        if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) return;
+        boolean hasRightKind = ExistingTarget.hasKindOf(index, target);
+        Optional<LeasedCopy> recorded =
+                hasRightKind ? heldTrees.downloadedTo(target, download.tree().artifact()) : Optional.empty();
+        recorded.ifPresent(leases::add);
+        Optional<LeasedCopy> former = recorded.filter(copy -> copy.index().isSingleFile() == index.isSingleFile());
+        if (former.isEmpty() && !force) {
+            ExistingTarget.requireEqual(download, index, progress);
+            isUpToDate = true;
+        } else if (hasRightKind) {
+            plan = UpdatePlan.make(
+                    index,
+                    download.filter(),
+                    target,
+                    former.map(LeasedCopy::asFormerVersion).orElse(null),
+                    force,
+                    progress);
+            boolean isRecorded = former.filter(
+                            copy -> copy.record().tree().equals(download.tree().id()))
+                    .isPresent();
+            isUpToDate = plan.changesNothing() && (isRecorded || plan.edited().count() == 0);
+        } else {
+            ExistingTarget.requireNoFolder(target);
+        }
+    }
+
+    /** Whether nothing has to be written. */
+    boolean isUpToDate() {
+        return isUpToDate;
+    }
+
+    Optional<UpdatePlan> plan() {
+        return Optional.ofNullable(plan);
+    }
+
+    UntouchedFiles untouched() {
+        return plan == null ? UntouchedFiles.none() : plan.untouched();
+    }
+
+    /** Selects the files that the target will have as the tree has them. */
+    PathFilter needed() {
+        return untouched().needed(download.filter());
+    }
+
+    /** The files that stay as the user has changed them, if there are any. */
+    Optional<UpdatePlan.Sample> edited() throws IOException {
+        return plan == null ? Optional.empty() : Optional.of(plan.edited()).filter(sample -> sample.count() > 0);
+    }
+
+    /** The map is valid until this object is closed. */
+    ReuseMap findLocalData(CutListFetch cutList) throws IOException, InterruptedException {
+        KeptFiles kept = plan == null ? KeptFiles.none(index, download.request().target()) : plan.kept();
+        ReuseSearch search = new ReuseSearch(index, untouched().written(download.filter()), kept, progress);
+        List<LeasedCopy> held = heldTrees.likeliestFor(download.tree().artifact());
+        leases.addAll(held);
+        held.forEach(search::findEqualFilesIn);
+        if (plan != null) {
+            search.addCandidates(plan.replacedLargeFiles());
+        } else if (!held.isEmpty()
+                && held.getFirst().record().artifact().equals(download.tree().artifact())) {
+            search.addChangedFilesOf(held.getFirst());
+        }
+        search.searchPaths(download.request().reusePaths());
+        return search.finish(cutList.fetch(search.needsCutList()).orElse(null));
+    }
+
+    @Override
+    public void close() {
+        leases.forEach(LeasedCopy::close);
+    }
+}

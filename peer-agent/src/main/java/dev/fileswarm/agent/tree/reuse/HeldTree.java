@@ -1,0 +1,17 @@
+package dev.fileswarm.agent.tree.reuse;
+
+import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreeIndex;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A copy of a tree that this agent serves, as a source of files. Thread-safe. */
+public interface HeldTree extends AutoCloseable {
+    TreeIndex index();
+
+    /** The real path of a file, if it is unchanged since the copy was recorded. */
+    Optional<Path> findUnchanged(TreeEntry.File file);
+
+    @Override
+    void close();
+}

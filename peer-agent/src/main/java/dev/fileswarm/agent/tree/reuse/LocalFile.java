@@ -1,0 +1,20 @@
+package dev.fileswarm.agent.tree.reuse;
+
+import dev.fileswarm.agent.hash.BlockReader;
+import dev.fileswarm.agent.store.SteadyFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** Reads a file, which is open only during each call. */
+record LocalFile(Path path) implements BlockReader {
+    @Override
+    public void read(ByteBuffer into, long offset) throws IOException {
+        if (!Files.isRegularFile(path)) throw new NoSuchFileException(path.toString()); // opening a pipe would block
+        try (SteadyFile opened = SteadyFile.openForReading(path)) {
+            opened.read(into, offset);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.fileswarm.agent.tree.reuse;
+
+import dev.fileswarm.agent.model.BlockRun;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkLayout;
+import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.staging.KeptFiles;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Maps ranges of a tree's body to the same bytes on this machine. Thread-safe. */
+public final class ReuseMap {
+    /** 1 MiB is read at a time. */
+    private static final int RUN_BLOCKS = 64;
+
+    private final TreeIndex index;
+    private final KeptFiles kept;
+    private final Locations equalFiles;
+    private final ChangedFiles changedFiles;
+
+    ReuseMap(TreeIndex index, KeptFiles kept, Locations equalFiles, ChangedFiles changedFiles) {
+        this.index = index;
+        this.kept = kept;
+        this.equalFiles = equalFiles;
+        this.changedFiles = changedFiles;
+    }
+
+    public boolean isEmpty() {
+        return kept.isEmpty() && equalFiles.foundCount() == 0 && !changedFiles.isAnyFound();
+    }
+
+    /** The bytes of these chunks that have to be fetched. */
+    public long missingBytes(ChunkSet chunks) {
+        long bytes = 0;
+        for (int chunk : chunks.indexes().toArray()) {
+            for (BlockRun run : runsOf(new ChunkIndex(chunk))) {
+                bytes += layout().lengthOf(run)
+                        - piecesOf(run).knownBlocks().stream()
+                                .mapToLong(block ->
+                                        layout().lengthOf(new BlockRun(run.chunk(), run.firstBlock() + block, 1)))
+                                .sum();
+            }
+        }
+        return bytes;
+    }
+
+    ChunkLayout layout() {
+        return index.body().layout();
+    }
+
+    KeptFiles kept() {
+        return kept;
+    }
+
+    /** Divides a chunk into runs that fit into memory. */
+    List<BlockRun> runsOf(ChunkIndex chunk) {
+        int blocks = layout().blockCount(chunk);
+        return IntStream.iterate(0, first -> first < blocks, first -> first + RUN_BLOCKS)
+                .mapToObj(first -> new BlockRun(chunk, first, Math.min(RUN_BLOCKS, blocks - first)))
+                .toList();
+    }
+
+    Pieces piecesOf(BlockRun run) {
+        long runStart = layout().offsetOf(run);
+        long runEnd = runStart + layout().lengthOf(run);
+        Pieces pieces = new Pieces(runStart, runEnd);
+        for (TreeEntry.File file : index.filesIn(runStart, runEnd - runStart)) {
+            long start = Math.max(runStart, file.bodyOffset());
+            long end = Math.min(runEnd, file.bodyEnd());
+            pieces.startFile(start);
+            Optional<Locations.Location> whole = kept.pathOf(file)
+                    .map(path -> new Locations.Location(new LocalFile(path), 0))
+                    .or(() -> equalFiles.find(Locations.keyOf(file.content())));
+            if (whole.isPresent())
+                pieces.add(start, end, whole.get().source(), whole.get().offset() + start - file.bodyOffset());
+            else changedFiles.addFound(start, end, pieces);
+            pieces.missingUpTo(end);
+        }
+        return pieces;
+    }
+}

@@ -1,0 +1,56 @@
+package dev.fileswarm.agent.tree.share;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the copies in the {@link TreeLibrary} that a download can build on. The caller closes what it gets. Thread-safe. */
+public final class HeldTrees {
+    private static final Logger log = LoggerFactory.getLogger(HeldTrees.class);
+
+    /** Each copy that is searched costs reading its index, and three descriptors. */
+    private static final int MAX_SEARCHED = 16;
+
+    private final TreeLibrary trees;
+
+    public HeldTrees(TreeLibrary trees) {
+        this.trees = trees;
+    }
+
+    /** The version of an artifact that was downloaded to a path. A pushed folder is the user's own, and never counts. */
+    public Optional<LeasedCopy> downloadedTo(Path target, String artifact) throws IOException {
+        Path realTarget = target.toRealPath();
+        return trees.served().stream()
+                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
+                        && tree.root().equals(realTarget)
+                        && tree.copy().artifact().equals(artifact))
+                .max(Comparator.comparingInt(tree -> tree.copy().chunks().size()))
+                .flatMap(HeldTrees::lease);
+    }
+
+    /** The copies most likely to share files with an artifact: its own versions from the newest, then others. */
+    public List<LeasedCopy> likeliestFor(String artifact) {
+        ToLongFunction<SharedTree> rank =
+                tree -> tree.copy().artifact().equals(artifact) ? tree.copy().version() : 0;
+        return trees.served().reversed().stream()
+                .filter(tree -> tree.copy().missingSinceMillis() == 0)
+                .sorted(Comparator.comparingLong(rank).reversed())
+                .limit(MAX_SEARCHED)
+                .flatMap(tree -> lease(tree).stream())
+                .toList();
+    }
+
+    private static Optional<LeasedCopy> lease(SharedTree tree) {
+        try {
+            return Optional.of(tree.lease());
+        } catch (IOException e) {
+            log.info("The record of {} cannot be used: {}", tree.root(), e.toString());
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.fileswarm.agent.tree.reuse;
+
+import static dev.fileswarm.agent.tree.TestTree.randomBytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.hash.Holes;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.tree.TestTree;
+import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.TreeMetadata;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CutListTest {
+    private static final int MIB = 1 << 20;
+
+    @TempDir
+    Path folder;
+
+    private static List<String> piecesOf(Chunker.Span span) throws IOException {
+        List<String> pieces = new ArrayList<>();
+        new Chunker().cut(span, (_, length, fingerprint) -> pieces.add("%d %016x".formatted(length, fingerprint)));
+        return pieces;
+    }
+
+    private List<String> piecesOf(byte[] bytes) throws IOException {
+        return piecesOf(new Chunker.Span(Files.write(folder.resolve("file"), bytes), Holes.NONE, 0, bytes.length));
+    }
+
+    @Test
+    void pieces_are_those_of_the_documented_example() throws Exception {
+        String numbers = IntStream.rangeClosed(1, 10_000)
+                .mapToObj(number -> number + "\n")
+                .collect(Collectors.joining());
+
+        assertThat(Files.readString(Path.of("../docs/tree-format.md")))
+                .contains(String.join("\n", piecesOf(numbers.getBytes(StandardCharsets.US_ASCII))));
+    }
+
+    @Test
+    void cut_points_move_with_the_data() throws Exception {
+        byte[] bytes = randomBytes(1, 4 * MIB);
+        List<String> shifted = piecesOf(Arrays.copyOfRange(bytes, 1_001, bytes.length));
+        assertThat(shifted).hasSizeBetween(256, 400);
+
+        shifted.removeAll(piecesOf(bytes));
+
+        assertThat(shifted).hasSizeBetween(1, 3);
+    }
+
+    @Test
+    void holes_are_cut_as_if_they_were_read() throws Exception {
+        Path path = folder.resolve("sparse");
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(65 * MIB + 3);
+            file.write(randomBytes(2, 100_000));
+        }
+        long sizeBytes = Files.size(path);
+
+        assertThat(piecesOf(Chunker.Span.allOf(path, sizeBytes).findFirst().orElseThrow()))
+                .isEqualTo(piecesOf(new Chunker.Span(path, Holes.NONE, 0, sizeBytes)));
+    }
+
+    @Test
+    void a_second_list_needs_only_the_new_files() throws Exception {
+        TestTree tree = new TestTree().file("b", randomBytes(3, MIB));
+        TreeMetadata first = tree.writeMetadata(folder.resolve("first"));
+        CutListWriter.write(tree.writeFolder(folder.resolve("v1")), first, null, HashProgress.NONE);
+        Path root = tree.file("a", randomBytes(4, MIB + 1)).writeFolder(folder.resolve("v2"));
+        Optional<ContentId> fresh =
+                CutListWriter.write(root, tree.writeMetadata(folder.resolve("fresh")), null, HashProgress.NONE);
+        Files.delete(root.resolve("b"));
+
+        assertThat(CutListWriter.write(root, tree.writeMetadata(folder.resolve("second")), first, HashProgress.NONE))
+                .isPresent()
+                .isEqualTo(fresh);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7, 100, 5_000})
+    void a_list_that_does_not_fit_its_index_is_ignored(int length) throws Exception {
+        byte[] list = Arrays.copyOf(CutList.HEADER, length);
+        for (int at = CutList.HEADER.length; at < length; at++) list[at] = (byte) 0xEE;
+
+        try (TreeIndex index = new TestTree().file("a", randomBytes(5, MIB)).open(folder.resolve("metadata"))) {
+            assertThat(ChangedFiles.read(Files.write(folder.resolve("cuts"), list), index, _ -> true))
+                    .isSameAs(ChangedFiles.NONE);
+        }
+    }
+}
