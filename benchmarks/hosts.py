@@ -41,6 +41,7 @@ def require_hosts():
 def require_fileswarm():
     if subprocess.run([FILESWARM, "--version"], stdout=subprocess.DEVNULL).returncode:  # builds what is missing
         fail("fileswarm cannot be run")
+    run(FILESWARM, "train")  # the start-up caches, which an installed Fileswarm has
 
 
 def random_file(path, mib):
