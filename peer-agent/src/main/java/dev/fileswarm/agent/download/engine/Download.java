@@ -55,6 +55,8 @@ final class Download {
     /** Whether anything came since; a source that is asked again and again and gives nothing is none to wait for. */
     private boolean hasGained;
 
+    private boolean needsManifest;
+
     /**
      * @param held the chunks that an earlier run left
      * @param manifest null while it is not known
@@ -83,6 +85,11 @@ final class Download {
     /** Blocks that an earlier run left of a chunk that is not held. */
     void foundOnDisk(ChunkIndex chunk, BitSet blocks) {
         selection.foundOnDisk(chunk, blocks);
+    }
+
+    /** Makes the download wait for the manifest even if it wants no chunk. */
+    void requireManifest() {
+        needsManifest = true;
     }
 
     DownloadState state() {
@@ -156,7 +163,7 @@ final class Download {
     }
 
     private void think(long nowNanos) {
-        if (selection.isDone() && manifestFetch.isDone()) {
+        if (selection.isDone() && (manifestFetch.isDone() || !needsManifest)) {
             finish();
             return;
         }

@@ -100,6 +100,7 @@ public final class RunningDownload {
         this.errands = new Errands(plan.content(), part, finder, dialer, new ErrandMailbox());
         this.nextProgressNanos = clock.nanos();
         this.download = new Download(this.plan, part.held(), part.manifest().orElse(null), clock.nanos());
+        if (target instanceof DownloadTarget.InPlace) download.requireManifest();
         this.progress = download.progress(clock.nanos());
         this.gauges = new Gauges(part, clock.nanos());
     }
