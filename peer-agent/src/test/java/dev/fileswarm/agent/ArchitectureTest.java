@@ -205,7 +205,7 @@ class ArchitectureTest {
                     Set.of("cli.access", "cli.home", "cli.output", "cli.process", "shell", "service", "tracker")),
             topic("account", "shell", "localapi", "daemon", "store", "transfer", "transport"),
             topic("agent", "demo", "page", "localapi", "daemon", "transport", "transport.tcp"),
-            topic("share", "tree.share", "tree.scan", "tree", "store", "offer", "hash"),
+            topic("share", "download.job", "tree.share", "tree.scan", "tree", "store", "offer", "hash"),
             topic("download", "tree", "shell", "download.job", "store", "transfer"),
             topic("search", "tree", "shell", "people"),
             topic("people", "shell"),

@@ -85,8 +85,8 @@ final class CatalogueTables {
             return new StoreException(
                     StoreException.Kind.DISK_FAILED,
                     file,
-                    file + " names " + unwritable.getInput() + ", which the locale of this process ("
-                            + System.getProperty("sun.jnu.encoding") + ") cannot write",
+                    file + " lists " + unwritable.getInput() + ", which the current locale ("
+                            + System.getProperty("sun.jnu.encoding") + ") cannot encode",
                     "set LC_ALL=C.UTF-8",
                     e);
         }
@@ -96,8 +96,8 @@ final class CatalogueTables {
                 new StoreException(
                         StoreException.Kind.LOCKED,
                         file,
-                        "another process of this peer has " + file + " open",
-                        "use that one, or end it first");
+                        file + " is in use by another process",
+                        "wait for it, or stop it: fileswarm stop");
             case DataUtils.ERROR_FILE_CORRUPT,
                     DataUtils.ERROR_UNSUPPORTED_FORMAT,
                     DataUtils.ERROR_SERIALIZATION,
@@ -107,7 +107,7 @@ final class CatalogueTables {
                         StoreException.Kind.DISK_FAILED,
                         file,
                         file + " is damaged",
-                        "move it away and start again: shared files are then offered anew",
+                        "move it away, then offer your files again",
                         e);
             default -> Failures.of(causeOf(e), "use", file);
         };

@@ -24,7 +24,7 @@ final class Failures {
                     StoreException.Kind.READ_ONLY,
                     path,
                     what + "the file system is read-only",
-                    "choose a folder on another",
+                    "choose a folder on another file system",
                     cause);
         }
         if (cause instanceof AccessDeniedException
@@ -34,32 +34,35 @@ final class Failures {
                     StoreException.Kind.NO_PERMISSION,
                     path,
                     what + "permission denied",
-                    "check who owns it, or choose another folder",
+                    "check its owner and permissions, or choose another folder",
                     cause);
         }
         if (isFull(said, path)) {
             return new StoreException(
                     StoreException.Kind.DISK_FULL,
                     path,
-                    what + "no room is left on the disk",
-                    "make room and try again",
+                    what + "no space left on the disk",
+                    "free some space and try again",
+                    cause);
+        }
+        if (said.contains("File too large")) {
+            return new StoreException(
+                    StoreException.Kind.DISK_FAILED,
+                    path,
+                    what + "the file is larger than this file system or \"ulimit -f\" allows",
+                    "choose another volume (--into DIR)",
                     cause);
         }
         if (cause instanceof NoSuchFileException) {
             return new StoreException(
-                    StoreException.Kind.DISK_FAILED, path, what + "there is no such file or folder", "", cause);
+                    StoreException.Kind.DISK_FAILED, path, what + "no such file or folder", "", cause);
         }
         if (cause instanceof FileAlreadyExistsException) {
             return new StoreException(
-                    StoreException.Kind.DISK_FAILED,
-                    path,
-                    what + "something else has that name",
-                    "move it away",
-                    cause);
+                    StoreException.Kind.DISK_FAILED, path, what + "it already exists", "move it away", cause);
         }
         if (cause instanceof ClosedChannelException) {
-            return new StoreException(
-                    StoreException.Kind.DISK_FAILED, path, what + "it was closed meanwhile", "", cause);
+            return new StoreException(StoreException.Kind.DISK_FAILED, path, what + "the file was closed", "", cause);
         }
         return new StoreException(StoreException.Kind.DISK_FAILED, path, what + said, "check the disk", cause);
     }

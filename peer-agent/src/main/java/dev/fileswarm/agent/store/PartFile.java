@@ -220,8 +220,8 @@ public final class PartFile implements AutoCloseable {
                 throw new StoreException(
                         StoreException.Kind.DISK_FAILED,
                         names.data(),
-                        "the check of " + names.data() + " was interrupted",
-                        "open it again",
+                        "verifying " + names.data() + " was interrupted",
+                        "run the command again",
                         e);
             }
         }
@@ -278,10 +278,16 @@ public final class PartFile implements AutoCloseable {
     public void requireRoom(ChunkSet wanted) throws StoreException {
         ChunkSet missing = wanted.copy();
         missing.removeAll(held());
+        Path folder = names.target().getParent();
         try {
-            PlainFiles.requireRoom(names.target().getParent(), lengthOf(missing));
+            long neededBytes = lengthOf(missing);
+            if (!PlainFiles.hasRoom(folder, neededBytes)) {
+                // A file system without sparse files, such as exFAT, has already allocated the missing chunks.
+                neededBytes -= Math.max(0, DiskUsage.allocatedBytes(names.data()) - lengthOf(held()));
+                PlainFiles.requireRoom(folder, neededBytes);
+            }
         } catch (IOException e) {
-            throw Failures.of(e, "fetch into", names.target().getParent());
+            throw Failures.of(e, "download into", folder);
         }
     }
 
@@ -412,8 +418,8 @@ public final class PartFile implements AutoCloseable {
         return new StoreException(
                 StoreException.Kind.DISK_FAILED,
                 names.data(),
-                "the unfinished file " + names.data() + " was deleted, and with it all that came",
-                "give the same fileswarm get again: it begins anew",
+                "the partial file " + names.data() + " was deleted",
+                "run the same command again to start over",
                 cause);
     }
 

@@ -7,12 +7,12 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Digest;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.FileLockInterruptionException;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,8 +21,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 
 /**
- * The map of an unfinished file (see {@link MapLayout}), mapped into memory: what is written to it survives the process at
- * once, without a system call, and no interrupt can close it. Its lock is the lock on the unfinished file.
+ * The map of an unfinished file (see {@link MapLayout}), in {@link MapMemory}: what is written to it survives the process at
+ * once, and no interrupt can close it. Its lock is the lock on the unfinished file.
  *
  * <p>Thread-safe. Nothing waits for the disk but {@link #commit}, which one thread at a time calls.
  */
@@ -33,7 +33,7 @@ final class PartMap implements AutoCloseable {
     private final Path path;
     private final MapLayout layout;
     private final FileChannel channel;
-    private final Arena arena = Arena.ofShared();
+    private final MapMemory storage;
     private final boolean fresh;
 
     /** Held while the disk writes, so that the memory is not taken away meanwhile; taken before this. */
@@ -51,8 +51,14 @@ final class PartMap implements AutoCloseable {
         this.channel = channel;
         MapHeader header = new MapHeader(content.toString(), fileName);
         this.fresh = !hasHeader(header);
-        if (fresh) initialiseOrDelete(header);
-        this.memory = channel.map(FileChannel.MapMode.READ_WRITE, 0, layout.totalBytes(), arena);
+        try {
+            if (fresh) initialise(header);
+            this.storage = MapMemory.of(channel, layout.totalBytes());
+        } catch (IOException e) {
+            if (fresh) Files.deleteIfExists(path);
+            throw e;
+        }
+        this.memory = storage.bytes();
     }
 
     /**
@@ -69,6 +75,11 @@ final class PartMap implements AutoCloseable {
                 StandardOpenOption.WRITE,
                 StandardOpenOption.CREATE,
                 LinkOption.NOFOLLOW_LINKS);
+        return open(path, content, fileName, channel);
+    }
+
+    /** As {@link #open(Path, ContentId, String)}, and takes over a channel to that file. */
+    static PartMap open(Path path, ContentId content, String fileName, FileChannel channel) throws IOException {
         try {
             lock(path, channel);
             return new PartMap(path, content, fileName, channel);
@@ -84,6 +95,12 @@ final class PartMap implements AutoCloseable {
             lock = channel.tryLock();
         } catch (OverlappingFileLockException e) {
             throw locked(path, "this process");
+        } catch (ClosedChannelException | FileLockInterruptionException e) {
+            throw e;
+        } catch (IOException e) {
+            // NFS without a lock manager. An agent never opens the same data twice, so only another home could
+            // interfere.
+            return;
         }
         // Whoever had it may have finished the file and deleted the map after it was opened here.
         if (lock == null || !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) throw locked(path, "another process");
@@ -93,7 +110,7 @@ final class PartMap implements AutoCloseable {
         return new StoreException(
                 StoreException.Kind.LOCKED,
                 path,
-                who + " is fetching into " + path + " already",
+                who + " is already downloading into " + path,
                 "wait for it, or choose another folder or name");
     }
 
@@ -107,17 +124,8 @@ final class PartMap implements AutoCloseable {
         throw new StoreException(
                 StoreException.Kind.EXISTS,
                 path,
-                path + " belongs to an unfinished file of another content",
-                "discard that one, or choose another name");
-    }
-
-    private void initialiseOrDelete(MapHeader header) throws IOException {
-        try {
-            initialise(header);
-        } catch (IOException e) {
-            Files.deleteIfExists(path);
-            throw e;
-        }
+                path + " belongs to an unfinished download of different content",
+                "delete it, or choose another name");
     }
 
     /**
@@ -149,7 +157,7 @@ final class PartMap implements AutoCloseable {
     /** Empties a map whose file is gone. */
     synchronized void reset() throws IOException {
         MemorySegment all = memory.asSlice(MapLayout.HEADER_BYTES);
-        access(() -> all.fill((byte) 0));
+        access(all, () -> all.fill((byte) 0));
     }
 
     /** The chunks that were on the disk when the map last said so; none where the file has another mark since. */
@@ -193,7 +201,7 @@ final class PartMap implements AutoCloseable {
                 long sequence = current == null ? 1 : current.sequence() + 1;
                 byte[] bytes = new MapSlot(sequence, mark, onDisk).encode();
                 written = slotMemory((int) (sequence % 2));
-                access(() -> written.copyFrom(MemorySegment.ofArray(bytes)));
+                access(written, () -> written.copyFrom(MemorySegment.ofArray(bytes)));
             }
             force(written);
         }
@@ -207,7 +215,7 @@ final class PartMap implements AutoCloseable {
     void keepManifest(byte[] hashes) throws IOException {
         synchronized (forceLock) {
             synchronized (this) {
-                access(() -> manifestMemory().copyFrom(MemorySegment.ofArray(hashes)));
+                access(manifestMemory(), () -> manifestMemory().copyFrom(MemorySegment.ofArray(hashes)));
             }
             force(manifestMemory());
         }
@@ -232,7 +240,7 @@ final class PartMap implements AutoCloseable {
         int end = Math.ceilDiv(run.endBlock(), Byte.SIZE);
         byte[] bytes = written.get(first * Byte.SIZE, end * Byte.SIZE).toByteArray();
         MemorySegment part = blockMemory(run.chunk().value()).asSlice(first, end - first);
-        access(() -> {
+        access(part, () -> {
             part.fill((byte) 0);
             part.copyFrom(MemorySegment.ofArray(bytes));
         });
@@ -243,31 +251,30 @@ final class PartMap implements AutoCloseable {
     }
 
     /** A fault while a mapped page is brought in or given room comes as an error of the virtual machine. */
-    private void access(Runnable change) throws IOException {
-        if (closed) throw new IOException("the map was closed meanwhile");
+    private void access(MemorySegment slice, Runnable change) throws IOException {
+        if (closed) throw new IOException("the resume data is closed");
         try {
             change.run();
+            storage.changed(slice);
         } catch (InternalError e) {
             throw new StoreException(
                     StoreException.Kind.DISK_FAILED,
                     path,
                     "cannot write " + path,
-                    "check the disk and its free room",
+                    "check the disk and its free space",
                     e);
         }
     }
 
     private void force(MemorySegment part) throws IOException {
         try {
-            part.force();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
+            storage.force(part);
         } catch (InternalError e) {
             throw new StoreException(
                     StoreException.Kind.DISK_FAILED,
                     path,
                     "cannot write " + path,
-                    "check the disk and its free room",
+                    "check the disk and its free space",
                     e);
         }
     }
@@ -279,7 +286,7 @@ final class PartMap implements AutoCloseable {
             synchronized (this) {
                 if (closed) return;
                 closed = true;
-                arena.close();
+                storage.close();
                 channel.close();
             }
         }

@@ -27,6 +27,9 @@ record PartOpening(
         ChunkSet unchecked,
         boolean isBlank) {
     static PartOpening open(PartNames names, String fileName, ContentId content, Umask umask) throws IOException {
+        Volume volume = new Volume(names.target().getParent());
+        volume.requireName(fileName);
+        volume.requireFileSize(fileName, content.sizeBytes());
         boolean isThere = PlainFiles.requirePlainOrAbsent(names.data());
         if (isThere) PlainFiles.requireNoOtherName(names.data(), names.target());
         return lock(names, fileName, content, isThere, map -> recoverFile(names, content, map, isThere, umask));
@@ -35,6 +38,7 @@ record PartOpening(
     /** Opens data that is not one file. None of its chunks is trusted before it has been checked. */
     static PartOpening open(PartNames names, String fileName, ContentId content, PartData.Opener opener)
             throws IOException {
+        new Volume(names.target().getParent()).requireName(fileName);
         boolean isThere = Files.exists(names.data(), LinkOption.NOFOLLOW_LINKS);
         return lock(names, fileName, content, isThere, map -> {
             PartData data = opener.open(names.data());

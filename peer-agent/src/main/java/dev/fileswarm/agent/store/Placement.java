@@ -61,7 +61,7 @@ public final class Placement {
         return new StoreException(
                 StoreException.Kind.EXISTS,
                 path,
-                path + " exists already and is kept",
-                "choose another name (-o NAME), or replace it with --force");
+                path + " already exists",
+                "choose another name (-o NAME), or overwrite it with --force");
     }
 }

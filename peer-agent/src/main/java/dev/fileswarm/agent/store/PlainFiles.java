@@ -29,7 +29,7 @@ public final class PlainFiles {
         throw new StoreException(
                 StoreException.Kind.NOT_PLAIN_FILE,
                 path,
-                path + " is " + what + ", and unfinished files are never written through one",
+                path + " is " + what + ", not a regular file",
                 "remove it, or choose another folder");
     }
 
@@ -48,21 +48,24 @@ public final class PlainFiles {
         throw new StoreException(
                 StoreException.Kind.NOT_PLAIN_FILE,
                 path,
-                path + " has other names too, and they would be written to as well",
+                path + " has other hard links, which a download would overwrite",
                 "remove it, or choose another folder");
+    }
+
+    static boolean hasRoom(Path folder, long neededBytes) throws IOException {
+        FileStore store = Files.getFileStore(folder);
+        return store.getTotalSpace() == 0 || store.getUsableSpace() >= neededBytes;
     }
 
     /** Refuses what would not fit, as far as the file system tells. */
     public static void requireRoom(Path folder, long neededBytes) throws IOException {
-        FileStore store = Files.getFileStore(folder);
-        long freeBytes = store.getUsableSpace();
-        if (store.getTotalSpace() == 0 || freeBytes >= neededBytes) return;
+        if (hasRoom(folder, neededBytes)) return;
+        long freeBytes = Files.getFileStore(folder).getUsableSpace();
         throw new StoreException(
                 StoreException.Kind.DISK_FULL,
                 folder,
-                "cannot fetch into " + folder + ": " + size(neededBytes) + " are needed and " + size(freeBytes)
-                        + " are free",
-                "make room, or choose another folder");
+                "not enough space in " + folder + ": " + size(neededBytes) + " needed, " + size(freeBytes) + " free",
+                "free some space, or choose another folder");
     }
 
     /** As people read sizes, such as {@code 1.5 GiB}. */

@@ -1,12 +1,13 @@
 package dev.fileswarm.agent.store;
 
+import dev.fileswarm.agent.text.Printable;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Which file names are used here, and how foreign text is shown. */
+/** Which file names are used here. */
 public final class SafeFileName {
     /** Bytes in UTF-8; what common file systems allow. */
     public static final int MAX_BYTES = 255;
@@ -20,9 +21,6 @@ public final class SafeFileName {
     /** A character that a person would see by itself: no space, joiner or mark, nor one of the letters that fill a place. */
     private static final Pattern SEEN = Pattern.compile("[^\\p{Z}\\p{C}\\p{M}\\s\\u115F\\u1160\\u2800\\u3164\\uFFA0]");
 
-    /** Control and format characters, line and paragraph separators, halves of surrogate pairs. */
-    private static final Pattern UNSHOWN = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]");
-
     private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
     private static final Set<String> WINDOWS_DEVICES = Set.of("CON", "PRN", "AUX", "NUL");
 
@@ -31,7 +29,7 @@ public final class SafeFileName {
     /** A name that this peer's user chose: one path element. @return the name */
     public static String chosen(String name) throws StoreException {
         if (name.isEmpty()) throw refused(name, "it is empty");
-        if (name.equals(".") || name.equals("..")) throw refused(name, "it stands for a folder");
+        if (name.equals(".") || name.equals("..")) throw refused(name, "it names a folder");
         if (name.indexOf('/') >= 0) throw refused(name, "it contains \"/\"");
         if (name.chars().anyMatch(Character::isISOControl)) throw refused(name, "it contains control characters");
         if (utf8Length(name) > MAX_BYTES) throw refused(name, "it is longer than " + MAX_BYTES + " bytes");
@@ -46,21 +44,16 @@ public final class SafeFileName {
     public static String offered(String name) throws StoreException {
         chosen(name);
         if (LINE_ENDS.matcher(name).find()) throw refused(name, "it contains control characters");
-        if (TURNING.matcher(name).find()) throw refused(name, "it contains characters that turn text around");
-        if (!SEEN.matcher(name).find()) throw refused(name, "nobody would see anything of it");
+        if (TURNING.matcher(name).find()) throw refused(name, "it contains bidirectional control characters");
+        if (!SEEN.matcher(name).find()) throw refused(name, "it has no visible characters");
         return name;
     }
 
     /** A name that somebody else chose: also not hidden. @return the name */
     public static String foreign(String name) throws StoreException {
         offered(name);
-        if (name.startsWith(".")) throw refused(name, "files of that name are hidden and may be settings");
+        if (name.startsWith(".")) throw refused(name, "it is a hidden file, which may be a configuration file");
         return name;
-    }
-
-    /** The text without control and bidirectional characters, fit for a terminal. */
-    public static String display(String text) {
-        return UNSHOWN.matcher(text).replaceAll("");
     }
 
     static int utf8Length(String name) throws StoreException {
@@ -87,12 +80,11 @@ public final class SafeFileName {
     }
 
     private static StoreException refused(String name, String why) {
-        String shown = display(name);
+
         return new StoreException(
                 StoreException.Kind.NAME_REFUSED,
                 null,
-                "the file name \"" + (shown.length() > 80 ? shown.substring(0, 80) + "…" : shown)
-                        + "\" is not used here: " + why,
-                "choose another one");
+                "invalid file name \"" + Printable.excerpt(name) + "\": " + why,
+                "choose another name");
     }
 }

@@ -182,7 +182,7 @@ public final class SteadyFile implements AutoCloseable {
             FileChannel again = FileChannel.open(path, options);
             if (!Objects.equals(fileKey, keyOf(path))) {
                 again.close();
-                throw new FileSystemException(path.toString(), null, "another file has taken its place");
+                throw new FileSystemException(path.toString(), null, "it was replaced by another file");
             }
             channel = again;
         }

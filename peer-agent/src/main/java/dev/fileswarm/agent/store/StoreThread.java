@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.store;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,6 +44,26 @@ final class StoreThread {
             }
         } finally {
             if (interrupted) Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Work that the disk may refuse. */
+    interface FileWork {
+        void run() throws IOException;
+    }
+
+    void run(FileWork work) throws IOException {
+        try {
+            call(() -> {
+                try {
+                    work.run();
+                    return null;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 

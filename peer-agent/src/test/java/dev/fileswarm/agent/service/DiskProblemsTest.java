@@ -15,7 +15,7 @@ class DiskProblemsTest {
 
         AgentException failure = DiskProblems.of(StoreException.of(new NoSuchFileException("film.mkv"), "open", path));
 
-        assertThat(failure).hasMessage("cannot open " + path + ": there is no such file or folder");
+        assertThat(failure).hasMessage("cannot open " + path + ": no such file or folder");
         assertThat(failure.advice()).isEmpty();
     }
 
@@ -28,6 +28,6 @@ class DiskProblemsTest {
 
         assertThat(failure.is(ErrorCode.NO_PERMISSION)).isTrue();
         assertThat(failure).hasMessage("cannot open /data/film.mkv: permission denied");
-        assertThat(failure.advice()).isEqualTo("check who owns it, or choose another folder");
+        assertThat(failure.advice()).isEqualTo("check its owner and permissions, or choose another folder");
     }
 }

@@ -169,8 +169,7 @@ class CatalogueTest {
         try (Catalogue catalogue = Catalogue.open(folder)) {
             assertThatThrownBy(() -> Catalogue.open(folder))
                     .satisfies(StoreKind.is(StoreException.Kind.LOCKED))
-                    .hasMessageContaining("has")
-                    .hasMessageContaining("open");
+                    .hasMessageContaining("is in use");
             catalogue.value("still", "works");
         }
     }

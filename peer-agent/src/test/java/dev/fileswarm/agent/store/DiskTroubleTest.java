@@ -39,7 +39,7 @@ class DiskTroubleTest {
                 SmallDisk.fill(other);
                 assertThatThrownBy(() -> acceptAll(part, 2))
                         .satisfies(StoreKind.is(StoreException.Kind.DISK_FULL))
-                        .hasMessageContaining("make room");
+                        .hasMessageContaining("free some space");
                 assertThat(part.held().indexes()).contains(0, 1);
             }
             assertThat(folder.resolve("a.bin")).doesNotExist();

@@ -76,7 +76,7 @@ class PartFileRefusalsTest {
         try (PartFile part = complete(folder, NAME)) {
             assertThatThrownBy(() -> part.finish(false))
                     .satisfies(StoreKind.is(StoreException.Kind.EXISTS))
-                    .hasMessageContaining("exists already")
+                    .hasMessageContaining("already exists")
                     .hasMessageContaining("--force");
             assertThat(existing).hasContent("mine");
 
@@ -136,7 +136,7 @@ class PartFileRefusalsTest {
             assertThatThrownBy(() -> part.finish(force))
                     .satisfies(StoreKind.is(StoreException.Kind.DISK_FAILED))
                     .hasMessageContaining(part.partPath() + " was deleted")
-                    .hasMessageEndingWith("; give the same fileswarm get again: it begins anew");
+                    .hasMessageEndingWith("; run the same command again to start over");
         }
         assertThat(folder).isEmptyDirectory();
     }
@@ -207,7 +207,7 @@ class PartFileRefusalsTest {
         try (PartFile part = PartFile.open(folder, NAME, huge)) {
             assertThatThrownBy(() -> part.requireRoom(ChunkSet.all(8_192)))
                     .satisfies(StoreKind.is(StoreException.Kind.DISK_FULL))
-                    .hasMessageContaining("8.0 TiB are needed");
+                    .hasMessageContaining("8.0 TiB needed");
             part.requireRoom(ChunkSet.none(8_192));
         }
         assertThat(folder).isEmptyDirectory();
@@ -247,7 +247,7 @@ class PartFileRefusalsTest {
         complete(folder, NAME).close();
         assertThatThrownBy(() -> PartFile.open(folder, NAME, other))
                 .satisfies(StoreKind.is(StoreException.Kind.EXISTS))
-                .hasMessageContaining("another content");
+                .hasMessageContaining("different content");
     }
 
     @Test

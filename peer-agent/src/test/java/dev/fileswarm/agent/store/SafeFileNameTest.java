@@ -58,7 +58,7 @@ class SafeFileNameTest {
         assertThat(SafeFileName.chosen(name)).isEqualTo(name);
         assertThatThrownBy(() -> SafeFileName.foreign(name))
                 .satisfies(StoreKind.is(StoreException.Kind.NAME_REFUSED))
-                .hasMessageContaining("choose another one");
+                .hasMessageContaining("choose another name");
     }
 
     /** By the same list as the tracker, which would refuse an offer of any other. */
@@ -99,12 +99,5 @@ class SafeFileNameTest {
     void the_limit_counts_bytes() throws Exception {
         assertThat(SafeFileName.foreign("ä".repeat(127) + "b")).hasSize(128);
         assertThatThrownBy(() -> SafeFileName.foreign("ä".repeat(128))).hasMessageContaining("longer than 255 bytes");
-    }
-
-    @Test
-    void shown_text_has_nothing_that_moves_the_cursor_or_turns_the_line() {
-        assertThat(SafeFileName.display("a\u001b[31mb\u202Ec\u2066d\u200Ee\u0007\r\nf\u2028g\u0085h\ud800i"))
-                .isEqualTo("a[31mbcdefghi");
-        assertThat(SafeFileName.display("Größe 名前 😀")).isEqualTo("Größe 名前 😀");
     }
 }
