@@ -32,6 +32,12 @@ public final class ContentNames {
         }
     }
 
+    /** Whether any file is offered under the name and content of this entry. */
+    boolean isStillOffered(SharedEntry entry) {
+        return shared.apply(entry.content()).stream()
+                .anyMatch(other -> other.isOffered() && other.name().equals(entry.name()));
+    }
+
     /** Its name, or the beginning of its id where it never had one here. */
     public String of(ContentId content) {
         List<SharedEntry> now = shared.apply(content);

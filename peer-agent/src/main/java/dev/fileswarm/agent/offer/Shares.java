@@ -38,7 +38,7 @@ public final class Shares implements AutoCloseable {
     private static final long BIG_BYTES = 16 << 20;
 
     private static final String NOTHING_IN =
-            "there is nothing to offer (links, pipes, names that start with a dot, and fileswarm's own are left out) in ";
+            "nothing to offer (links, pipes, dot files and Fileswarm's own files are skipped) in ";
     private static final Duration QUIET = Duration.ofMillis(500);
 
     private final Library library;
@@ -92,7 +92,7 @@ public final class Shares implements AutoCloseable {
         if (Thread.interrupted()) throw new InterruptedException("offering");
     }
 
-    /** Ends offers: each word is a path, a name, or a content id or its beginning. */
+    /** Stops serving offered and downloaded files: each word is a path, a name, or a content id or its beginning. */
     public List<Share> withdraw(List<String> words) throws AgentException {
         return new OfferWords(library.listWithAway())
                 .find(words).stream()
@@ -134,8 +134,8 @@ public final class Shares implements AutoCloseable {
     /** Why a file is refused that is named beside it. */
     private static String why(Exception refusal) {
         return switch (refusal) {
-            case AccessDeniedException _ -> "this user may not read it";
-            case NoSuchFileException _ -> "it does not exist; check the name";
+            case AccessDeniedException _ -> "permission denied";
+            case NoSuchFileException _ -> "no such file";
             case FileSystemException refused when refused.getReason() != null -> refused.getReason();
             default -> refusal.getMessage();
         };
@@ -169,13 +169,22 @@ public final class Shares implements AutoCloseable {
                 public void cannotShare(Path file, IOException refusal) {
                     people.say(file + " is not offered: " + why(refusal));
                 }
+
+                @Override
+                public void polling(String reason, Duration interval) {
+                    log.warn(
+                            "cannot watch {} ({}); scanning it every {} s instead. On Linux, raise fs.inotify.max_user_watches and max_user_instances",
+                            folder,
+                            reason,
+                            interval.toSeconds());
+                }
             }));
         } catch (IOException e) {
             throw new AgentException(
                     AgentException.Kind.FAILED,
                     "folder-not-watched",
-                    folder + " cannot be watched: " + e.getMessage(),
-                    "check that it is there and readable");
+                    "cannot watch " + folder + ": " + e.getMessage(),
+                    "check that it exists and is readable");
         }
     }
 
@@ -184,7 +193,7 @@ public final class Shares implements AutoCloseable {
             people.say("offering " + entry.name());
             offers.offer(List.of(entry));
         } catch (TrackerException e) {
-            log.info("{} is offered at the tracker when it is back: {}", entry.name(), e.getMessage());
+            log.info("will list {} when the tracker is back: {}", entry.name(), e.getMessage());
         }
     }
 

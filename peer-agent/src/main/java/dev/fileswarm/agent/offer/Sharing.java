@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.serve.LibraryListener;
+import dev.fileswarm.agent.serve.LibraryListener.Reason;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.tracker.Announcer;
@@ -68,7 +69,7 @@ public final class Sharing implements LibraryListener {
 
     @Override
     public void back(SharedEntry entry) {
-        log.info("{} is there again", entry.name());
+        log.info("{} is back", entry.name());
         held(entry.content());
         if (entry.isOffered()) offers.comparison().due();
     }
@@ -78,7 +79,7 @@ public final class Sharing implements LibraryListener {
         names.withdrawn(entry);
         switch (reason) {
             case WITHDRAWN -> log.info("{} is withdrawn", entry.name());
-            case REPLACED -> log.info("{} is shared anew; what it was is withdrawn", entry.name());
+            case REPLACED -> log.info("{} replaces its earlier offer", entry.name());
             case DELETED -> tellUnshared(entry, "is gone from the disk (shared again if it comes back)");
             case CHANGED -> tellUnshared(entry, "has changed (offer it again to share it as it is now)");
         }
@@ -86,10 +87,10 @@ public final class Sharing implements LibraryListener {
     }
 
     private void tellUnshared(SharedEntry entry, String why) {
-        if (entry.isOffered())
+        if (entry.isOffered() && !names.isStillOffered(entry))
             people.tell(new Notice.Unshared(
                     entry.name(), entry.path().toString(), entry.content().toString(), why));
-        else log.info("{} {}; it is served no more", entry.name(), why);
+        else log.info("{} {}; no longer served from there", entry.path(), why);
     }
 
     @Override
@@ -103,7 +104,7 @@ public final class Sharing implements LibraryListener {
         try {
             offers.withdraw(entry);
         } catch (TrackerException e) {
-            log.info("{} is withdrawn at the tracker when it is back: {}", entry.name(), e.getMessage());
+            log.info("will withdraw {} when the tracker is back: {}", entry.name(), e.getMessage());
         } finally {
             withdrawing.release();
         }

@@ -84,7 +84,7 @@ final class DoubtedFiles {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) { // a full disk: the file stays in doubt until it is looked at again
-                log.warn("{} was read again, and what came of it cannot be kept: {}", next.name(), e.toString());
+                log.warn("cannot record the new hash of {}: {}", next.name(), e.toString());
             }
             next = done(next);
         }
@@ -106,7 +106,7 @@ final class DoubtedFiles {
             return;
         }
         if (now.content().equals(entry.content())) {
-            log.info("{} was read again, and is as it was shared", entry.name());
+            log.info("{} was rehashed and is unchanged", entry.name());
             onSame.accept(entry, now.stamp());
         } else {
             onChange.accept(entry);

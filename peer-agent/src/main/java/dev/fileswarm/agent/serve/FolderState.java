@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 final class FolderState {
     private final Path root;
     private final long quietNanos;
-    private final long scanEveryNanos;
+    private long scanEveryNanos;
 
     private final Supplier<Map<Path, FileStamp>> known;
 
@@ -49,6 +49,11 @@ final class FolderState {
         this.quietNanos = quietNanos;
         this.scanEveryNanos = scanEveryNanos;
         this.nextScanNanos = nowNanos;
+    }
+
+    /** Changes the interval, from the next scan on. */
+    void scanEvery(long intervalNanos) {
+        scanEveryNanos = intervalNanos;
     }
 
     /** How long until there is something to look at again. */

@@ -2,19 +2,13 @@ package dev.fileswarm.agent.serve;
 
 import dev.fileswarm.agent.hash.FileStamp;
 import dev.fileswarm.agent.time.Threads;
-import io.methvin.watcher.DirectoryChangeEvent;
-import io.methvin.watcher.DirectoryWatcher;
-import io.methvin.watcher.visitor.FileTreeVisitor;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -29,35 +23,36 @@ import org.slf4j.LoggerFactory;
 public final class FolderWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FolderWatch.class);
 
+    /** Without events, the folder is scanned once in this many quiet periods. */
+    private static final int POLL_QUIET_PERIODS = 10;
+
     /** Hears what happened, one call at a time, on the watch's own thread. */
     public interface Listener {
         /** A file is new, or another than it was, and has stopped growing. */
         void settled(Path file);
 
         void deleted(Path file);
+
+        /** The operating system cannot watch the folder, so it is scanned this often instead. Called at most once. */
+        default void polling(String reason, Duration interval) {}
     }
 
     private final TouchedPaths touched;
     private final FolderState state;
     private final Listener listener;
-    private final DirectoryWatcher watcher;
-    private final ExecutorService events;
+    private final Duration pollInterval;
+    private final FolderEvents events;
+    private final AtomicReference<Throwable> eventFailure = new AtomicReference<>();
+    private boolean isPolling; // used by the watch's own thread
     private final Thread looker;
 
     private FolderWatch(
-            Path folder, Supplier<Map<Path, FileStamp>> known, Duration quiet, Duration lookAgain, Listener listener)
-            throws IOException {
+            Path folder, Supplier<Map<Path, FileStamp>> known, Duration quiet, Duration lookAgain, Listener listener) {
         this.touched = new TouchedPaths(folder);
         this.state = new FolderState(folder, known, quiet.toNanos(), lookAgain.toNanos(), System.nanoTime());
         this.listener = listener;
-        this.watcher = DirectoryWatcher.builder()
-                .paths(List.of(folder))
-                .fileHashing(false)
-                .fileTreeVisitor(foldersOf(folder))
-                .listener(this::touch)
-                .build();
-        this.events = Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().daemon().name("folder-events " + folder).factory());
+        this.pollInterval = quiet.multipliedBy(POLL_QUIET_PERIODS);
+        this.events = FolderEvents.start(folder, touched, this::eventsFailed);
         this.looker =
                 Thread.ofPlatform().daemon().name("folder-watch " + folder).unstarted(this::run);
     }
@@ -75,38 +70,23 @@ public final class FolderWatch implements AutoCloseable {
             Path folder, Supplier<Map<Path, FileStamp>> known, Duration quiet, Duration lookAgain, Listener listener)
             throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new FileSystemException(folder + " is no folder; check the name");
+            throw new FileSystemException(folder + " is not a folder");
         }
         FolderWatch watch = new FolderWatch(folder.toRealPath(), known, quiet, lookAgain, listener);
-        watch.begin();
+        watch.looker.start();
         return watch;
     }
 
-    private void begin() throws IOException {
-        CompletableFuture<Void> watching = watcher.watchAsync(events);
-        if (watching.isCompletedExceptionally()) {
-            watcher.close();
-            events.shutdownNow();
-            Throwable cause = watching.exceptionNow();
-            throw new IOException(
-                    "cannot watch the folder: " + cause.getMessage()
-                            + "; on Linux, raising fs.inotify.max_user_watches may help",
-                    cause);
-        }
-        looker.start();
+    private void eventsFailed(Throwable cause) {
+        if (eventFailure.compareAndSet(null, cause)) touched.addAll();
     }
 
-    /** Only folders that are scanned are watched: each takes one of the system's few watches. */
-    private static FileTreeVisitor foldersOf(Path root) {
-        return (start, onFolder, onFile) -> FolderScan.walk(root, start, onFolder::call, (file, attributes) -> {});
-    }
-
-    private void touch(DirectoryChangeEvent event) {
-        if (event.eventType() == DirectoryChangeEvent.EventType.OVERFLOW) {
-            touched.addAll();
-        } else {
-            touched.add(event.path());
-        }
+    private void pollIfEventsFailed() {
+        Throwable cause = eventFailure.get();
+        if (cause == null || isPolling) return;
+        isPolling = true;
+        state.scanEvery(pollInterval.toNanos());
+        listener.polling(cause instanceof FileSystemException e ? e.getReason() : cause.getMessage(), pollInterval);
     }
 
     private void run() {
@@ -114,11 +94,12 @@ public final class FolderWatch implements AutoCloseable {
             try {
                 TouchedPaths.Batch batch = touched.take(state.nanosToNext(System.nanoTime()));
                 if (batch == null) return;
+                pollIfEventsFailed();
                 tell(state.look(batch.paths(), System.nanoTime()));
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) { // what was not told, the next look at everything finds
-                log.warn("{} is looked at again later: {}", looker.getName(), e.toString());
+                log.warn("will retry {}: {}", looker.getName(), e.toString());
             }
         }
     }
@@ -136,7 +117,7 @@ public final class FolderWatch implements AutoCloseable {
         try {
             hearing.accept(file);
         } catch (RuntimeException e) { // what was not heard, the next look at everything finds
-            log.warn("{} is looked at again later: {}", file, e.toString());
+            log.warn("will retry {}: {}", file, e.toString());
         }
     }
 
@@ -144,8 +125,7 @@ public final class FolderWatch implements AutoCloseable {
     @Override
     public void close() throws IOException {
         touched.close();
-        watcher.close();
-        events.shutdownNow();
+        events.close();
         looker.interrupt();
         if (Thread.currentThread() == looker) return;
         Threads.awaitEnd(looker);

@@ -107,7 +107,7 @@ public final class Library implements AutoCloseable {
             throws IOException, InterruptedException {
         SafeFileName.offered(name);
         Path path = SharedPath.of(file);
-        if (OwnFiles.hold(path)) throw SharedPath.refused(path, "it belongs to fileswarm itself, and is nobody else's");
+        if (OwnFiles.hold(path)) throw SharedPath.refused(path, "it is one of Fileswarm's private files");
         Optional<SharedEntry> known = catalogue.shared(path).filter(entry -> isStill(entry, layoutOf, withSha1));
         if (known.isPresent()) {
             SharedEntry entry = known.get();

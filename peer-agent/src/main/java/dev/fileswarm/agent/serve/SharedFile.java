@@ -119,7 +119,7 @@ final class SharedFile implements ContentSource {
         if (now.equals(entry.stamp())) return;
         if (now.sizeBytes() != entry.stamp().sizeBytes()) throw changed();
         doubted.touched(entry);
-        throw new FileInDoubtException(entry.name() + " was touched, and is being read again");
+        throw new FileInDoubtException(entry.name() + " was modified and is being verified");
     }
 
     private FileChangedException changed() {

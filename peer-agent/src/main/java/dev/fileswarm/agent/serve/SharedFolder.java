@@ -23,6 +23,9 @@ public final class SharedFolder implements AutoCloseable {
 
         /** Said once for each reason; the file is tried again whenever everything is looked at. */
         void cannotShare(Path file, IOException why);
+
+        /** See {@link FolderWatch.Listener#polling}. */
+        default void polling(String reason, Duration interval) {}
     }
 
     private final FolderWatch watch;
@@ -95,6 +98,11 @@ public final class SharedFolder implements AutoCloseable {
         @Override
         public void deleted(Path file) {
             library.withdraw(file, Reason.DELETED);
+        }
+
+        @Override
+        public void polling(String reason, Duration interval) {
+            listener.polling(reason, interval);
         }
     }
 

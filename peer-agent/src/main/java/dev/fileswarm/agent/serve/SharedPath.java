@@ -15,12 +15,14 @@ final class SharedPath {
     static Path of(Path file) throws IOException {
         Path absolute = file.toAbsolutePath();
         Path path = absolute.getParent().toRealPath().resolve(absolute.getFileName());
-        if (Files.isSymbolicLink(path)) throw refused(path, "it is a link; offer what it points to");
-        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) throw refused(path, "it does not exist; check the name");
+        if (Files.isSymbolicLink(path)) throw refused(path, "it is a symbolic link; offer its target instead");
+        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) throw refused(path, "no such file");
         if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw refused(path, "it is no plain file, and only those are offered");
+            throw refused(path, "it is not a regular file");
         }
-        if (!isText(path)) throw refused(path, "its name is not valid Unicode; rename it");
+        for (Path part : path) {
+            if (!isText(part)) throw refused(path, "the name \"" + part + "\" is not valid UTF-8; rename it");
+        }
         return path;
     }
 

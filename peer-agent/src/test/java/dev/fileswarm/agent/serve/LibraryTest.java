@@ -452,13 +452,13 @@ class LibraryTest {
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);
         assertThatThrownBy(() -> library.add(link))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("is a link");
+                .hasMessageContaining("is a symbolic link");
         assertThatThrownBy(() -> library.add(folder))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("plain file");
+                .hasMessageContaining("not a regular file");
         assertThatThrownBy(() -> library.add(folder.resolve("none")))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("does not exist");
+                .hasMessageContaining("no such file");
         assertThat(library.list()).isEmpty();
     }
 
@@ -521,7 +521,7 @@ class LibraryTest {
         Files.createFile(folder.resolve("config.toml"));
         Path key = Files.createFile(folder.resolve("key"));
 
-        assertThatThrownBy(() -> library.add(key)).hasMessageContaining("belongs to fileswarm itself");
+        assertThatThrownBy(() -> library.add(key)).hasMessageContaining("Fileswarm's private files");
         library.add(file);
     }
 

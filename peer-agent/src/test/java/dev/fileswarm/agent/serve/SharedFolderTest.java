@@ -209,7 +209,7 @@ class SharedFolderTest {
             SmallDisk.fill(filler);
             List<String> refused = new CopyOnWriteArrayList<>();
             try (SharedFolder shared = SharedFolder.open(library, folder, QUIET, LOOK_AGAIN, (file, why) -> {
-                assertThat(why).hasMessageContaining("no room is left");
+                assertThat(why).hasMessageContaining("no space left");
                 refused.add(file.getFileName().toString());
             })) {
                 Await.until(() -> refused.contains("file7") && refused.contains("file19"));
@@ -246,6 +246,6 @@ class SharedFolderTest {
         Path file = content.writeTo(folder.resolve("film.mkv"));
         assertThatThrownBy(() -> SharedFolder.open(library, file, QUIET, (path, why) -> {}))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("is no folder");
+                .hasMessageContaining("is not a folder");
     }
 }
