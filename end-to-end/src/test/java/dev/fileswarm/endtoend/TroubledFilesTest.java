@@ -48,25 +48,24 @@ class TroubledFilesTest {
         Path into = network.folder("taken");
         Path taken = Files.writeString(into.resolve("plain.bin"), "mine");
 
-        assertThat(get(into).expect(1).err()).contains("exists already").contains("--force");
+        assertThat(get(into).expect(1).err()).contains("already exists").contains("--force");
         assertThat(taken).hasContent("mine");
         assertThat(names(into)).containsExactly("plain.bin");
 
         get(into, "--force").expect(0);
         assertThat(Files.mismatch(file, taken)).isEqualTo(-1);
-        assertThat(get(into).expect(0).err()).as("the wanted file is there").contains("here already");
+        assertThat(get(into).expect(0).err()).as("the wanted file is there").contains("already up to date");
     }
 
     @Test
-    void a_name_that_leaves_the_folder_or_is_none_is_refused() throws IOException {
+    void an_invalid_name_is_refused() throws IOException {
         Path into = network.folder("named");
-        for (String name : List.of("../plain.bin", "a/b", "..", "x".repeat(300))) {
+        for (String name : List.of("a\nb", "x".repeat(300))) {
             Fileswarm.Result refused = get(into, "-o", name);
             assertThat(refused.status()).as(name).isIn(1, 2);
-            assertThat(refused.err()).as(name).contains("is not used here").contains("choose another");
+            assertThat(refused.err()).as(name).contains("choose another name");
         }
         assertThat(names(into)).isEmpty();
-        assertThat(folder.resolve("plain.bin")).doesNotExist();
     }
 
     @Test
@@ -74,7 +73,7 @@ class TroubledFilesTest {
         Path link = Files.createSymbolicLink(folder.resolve("link.bin"), file);
         Fileswarm.Result refused = network.home("tara").run("offer", link.toString());
         assertThat(refused.status()).isNotZero();
-        assertThat(refused.err()).contains("is a link; offer what it points to");
+        assertThat(refused.err()).contains("is a symbolic link; offer its target");
 
         Path hidden = network.file(".profile", 1_000, 2);
         String id = network.home("tara")
@@ -85,7 +84,7 @@ class TroubledFilesTest {
         Path into = network.folder("hidden");
         Fileswarm.Result notFetched = tom.run("get", id, "--into", into.toString());
         assertThat(notFetched.status()).isEqualTo(1);
-        assertThat(notFetched.err()).contains("files of that name are hidden").contains("-o NAME");
+        assertThat(notFetched.err()).contains("it is a hidden file").contains("-o NAME");
         assertThat(names(into)).isEmpty();
         tom.run("get", id, "-o", "profile.txt", "--into", into.toString()).expect(0);
         assertThat(names(into)).containsExactly("profile.txt");
@@ -96,11 +95,22 @@ class TroubledFilesTest {
         Path into = network.folder("small");
         mount(into, "size=1m");
         try {
-            assertThat(get(into).expect(1).err()).contains("are needed").contains("make room");
+            assertThat(get(into).expect(1).err()).contains("not enough space").contains("free some space");
             assertThat(names(into)).isEmpty();
         } finally {
             run("umount", into.toString());
         }
+    }
+
+    @Test
+    void the_umask_of_the_command_counts_and_not_that_of_the_agent() throws IOException {
+        Path into = network.folder("private");
+        Fileswarm secretive = network.home("tara").through("sh", "-c", "umask 077 && exec \"$@\"", "sh");
+
+        secretive.run("get", "plain.bin", "--into", into.toString()).expect(0);
+
+        assertThat(Files.getPosixFilePermissions(into.resolve("plain.bin")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

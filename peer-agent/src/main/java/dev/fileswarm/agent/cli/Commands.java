@@ -49,6 +49,7 @@ import dev.fileswarm.agent.cli.command.share.IdCommand;
 import dev.fileswarm.agent.cli.command.share.OfferCommand;
 import dev.fileswarm.agent.cli.command.share.PushCommand;
 import dev.fileswarm.agent.cli.command.share.RmCommand;
+import dev.fileswarm.agent.cli.command.share.SharesCommand;
 import dev.fileswarm.agent.cli.command.share.TagCommand;
 import dev.fileswarm.agent.cli.command.share.UntagCommand;
 import dev.fileswarm.agent.cli.command.share.VerifyCommand;
@@ -109,6 +110,7 @@ final class Commands {
             SeedCommand.class,
             ServiceCommand.class,
             SetdirCommand.class,
+            SharesCommand.class,
             ShellCommand.class,
             StatusCommand.class,
             StopCommand.class,

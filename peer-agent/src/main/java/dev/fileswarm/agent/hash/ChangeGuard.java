@@ -30,7 +30,7 @@ final class ChangeGuard {
     static ChangeGuard before(Path file) throws IOException, InterruptedException {
         BasicFileAttributes attributes = read(file);
         if (!attributes.isRegularFile()) {
-            throw new FileSystemException(file.toString(), null, "not a plain file, so it is not hashed");
+            throw new FileSystemException(file.toString(), null, "not a regular file");
         }
         Duration age = Duration.between(attributes.lastModifiedTime().toInstant(), Instant.now());
         if (!age.isNegative() && age.compareTo(TICK) < 0) {

@@ -8,6 +8,6 @@ public final class FileChangingException extends FileSystemException {
     private static final long serialVersionUID = 1L;
 
     FileChangingException(Path file) {
-        super(file.toString(), null, "it changed while it was read; try again when nothing writes to it");
+        super(file.toString(), null, "it changed while it was being read; try again when nothing is writing to it");
     }
 }

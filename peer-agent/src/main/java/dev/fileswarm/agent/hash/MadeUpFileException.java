@@ -8,9 +8,6 @@ public final class MadeUpFileException extends FileSystemException {
     private static final long serialVersionUID = 1L;
 
     MadeUpFileException(Path file) {
-        super(
-                file.toString(),
-                null,
-                "the system makes it up when it is read, and cannot say its size; copy it, and take the copy");
+        super(file.toString(), null, "it is a virtual file without a fixed size; copy it, and use the copy");
     }
 }

@@ -29,12 +29,12 @@ public final class AccessCheck {
         String origin = context.header("Origin");
         if (!OWN_HOSTS.contains(host.replaceFirst(":[0-9]+$", ""))
                 || origin != null && !origin.equals("http://" + host)) {
-            throw new ForbiddenResponse("the local API answers programs of this machine only");
+            throw new ForbiddenResponse("the local API accepts requests from this machine only");
         }
         boolean isOpenToAll = !context.path().startsWith(Endpoint.PREFIX)
                 || extensions.stream().anyMatch(extension -> extension.isPublic(context.path()));
         if (!isOpenToAll && !isKnown(tokenOf(context))) {
-            throw new UnauthorizedResponse("the token stands in the home's agent.json");
+            throw new UnauthorizedResponse("the token is in the home's agent.json");
         }
     }
 

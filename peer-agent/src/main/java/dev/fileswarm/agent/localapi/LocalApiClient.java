@@ -104,7 +104,7 @@ public final class LocalApiClient {
         } catch (ConnectException | SocketTimeoutException e) {
             throw e;
         } catch (IOException e) { // a request that could not be written whole is a plain one
-            throw new AgentEndedException("the agent ended before it had answered; its log says why", e);
+            throw new AgentEndedException("the agent exited before it answered; see its log", e);
         }
     }
 }

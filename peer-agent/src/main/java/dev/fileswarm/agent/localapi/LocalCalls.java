@@ -67,9 +67,9 @@ public final class LocalCalls {
             boolean hasGaps = body instanceof List<?> items && items.stream().anyMatch(Objects::isNull);
             if (body != null && !hasGaps) return body;
         } catch (JacksonException e) {
-            LOG.debug("a request that cannot be read", e);
+            LOG.debug("malformed request", e);
         }
-        throw new BadRequestResponse("the body is no " + type);
+        throw new BadRequestResponse("the body is not a valid " + type);
     }
 
     /** On the servlet's own stream: the framework's around it swallows every flush. */
@@ -85,7 +85,7 @@ public final class LocalCalls {
         } catch (HttpResponseException e) {
             throw e; // the asker's fault
         } catch (InterruptedException | EofException e) {
-            LOG.info("a command went away before it had its answer");
+            LOG.info("a client disconnected before its response");
         } catch (IOException | RuntimeException e) {
             LOG.error("a call of the local API failed", e);
             writer.failure(new AgentException(

@@ -40,7 +40,7 @@ final class StreamFormat {
     /** A failure as it travels. */
     record Failure(AgentException.Kind kind, String code, String message, String advice) {
         Failure {
-            if (kind == null || message == null) throw new IllegalArgumentException("a failure without words");
+            if (kind == null || message == null) throw new IllegalArgumentException("an error without a message");
         }
 
         static Failure of(AgentException e) {
@@ -138,7 +138,7 @@ final class StreamFormat {
             } catch (ProtocolException e) {
                 throw e;
             } catch (IOException e) {
-                throw new AgentEndedException("the agent ended before it had answered; its log says why", e);
+                throw new AgentEndedException("the agent exited before it answered; see its log", e);
             }
             switch (kind) {
                 case EVENT -> events.listener.accept(JSON.readValue(bytes, events.type));

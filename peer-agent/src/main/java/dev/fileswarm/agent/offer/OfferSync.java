@@ -112,7 +112,7 @@ public final class OfferSync {
             SafeFileName.offered(name);
             return true;
         } catch (StoreException e) {
-            log.warn("a file that was offered before is not any more: {}", e.getMessage());
+            log.warn("dropping an earlier offer: {}", e.getMessage());
             return false;
         }
     }

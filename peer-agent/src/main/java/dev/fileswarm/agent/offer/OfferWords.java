@@ -14,23 +14,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the offers that a person's words mean: each is a path, a name, or a content id or its beginning. Paths and names are looked
+ * Finds the offered and downloaded files that a person's words mean: each is a path, a name, or a content id or its beginning. Paths and names are looked
  * up, since a shell makes thousands of them from one {@code *}.
  */
 final class OfferWords {
-    private final List<SharedEntry> offered;
+    private final List<SharedEntry> shared;
     private final Map<Path, SharedEntry> byPath = new HashMap<>();
     private final Map<String, List<SharedEntry>> byName = new HashMap<>();
 
     OfferWords(List<SharedEntry> shared) {
-        offered = shared.stream().filter(SharedEntry::isOffered).toList();
-        for (SharedEntry entry : offered) {
+        this.shared = shared;
+        for (SharedEntry entry : shared) {
             byPath.put(entry.path(), entry);
             byName.computeIfAbsent(entry.name(), name -> new ArrayList<>()).add(entry);
         }
     }
 
-    /** Each offer once; a failure where one of the words means none. */
+    /** Each file once; a failure where one of the words means none. */
     Set<SharedEntry> find(List<String> words) throws AgentException {
         Set<SharedEntry> found = new LinkedHashSet<>();
         for (String word : words) {
@@ -39,8 +39,8 @@ final class OfferWords {
                 throw new AgentException(
                         AgentException.Kind.NOT_FOUND,
                         "offer-not-found",
-                        "nothing is offered here as \"" + word + "\"",
-                        "fileswarm list shows what is offered");
+                        "\"" + word + "\" is not shared from this machine",
+                        "see what is shared: fileswarm shares");
             }
             found.addAll(meant);
         }
@@ -63,14 +63,14 @@ final class OfferWords {
     private List<SharedEntry> at(Path path) {
         SharedEntry file = byPath.get(path);
         if (file != null) return List.of(file);
-        return offered.stream().filter(entry -> entry.path().startsWith(path)).toList();
+        return shared.stream().filter(entry -> entry.path().startsWith(path)).toList();
     }
 
     private List<SharedEntry> called(String word) {
         List<SharedEntry> named = byName.getOrDefault(word, List.of());
         if (!ContentId.looksLikePrefix(word)) return named;
         Stream<SharedEntry> ofContent =
-                offered.stream().filter(entry -> entry.content().toString().startsWith(word));
+                shared.stream().filter(entry -> entry.content().toString().startsWith(word));
         return Stream.concat(named.stream(), ofContent).toList();
     }
 }

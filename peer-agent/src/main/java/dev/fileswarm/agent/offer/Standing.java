@@ -29,6 +29,7 @@ public final class Standing implements PresenceListener {
     private volatile String state = "signing in";
     private volatile TrackerException refusal;
     private volatile boolean isOnline;
+    private boolean isDuplicateReported; // since the last sign-in
 
     public Standing(SessionKeeper sessions, AgentLog people, OfferSync offers, BanList bans) {
         this.sessions = sessions;
@@ -65,6 +66,7 @@ public final class Standing implements PresenceListener {
 
     @Override
     public void signedIn(Session session) {
+        isDuplicateReported = false;
         if (session.credential() != null) credential = session.credential();
         keep(() -> sessions.signedIn(session));
         connected();
@@ -112,7 +114,10 @@ public final class Standing implements PresenceListener {
 
     @Override
     public void sharedIdentity() {
-        people.say("another process signs in with this peer's key; use a home for each agent");
+        if (isDuplicateReported) return;
+        isDuplicateReported = true;
+        people.say(
+                "another agent is running with this peer's key, probably from a copy of this home; run \"fileswarm doctor\"");
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.offer;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.store.StoreException;
@@ -17,6 +18,14 @@ public final class StoredShares {
     /** Fails as {@link AgentService#withdraw} does where one of the words means no offer. */
     public static void requireOffered(Path storeFolder, List<String> words) throws AgentException {
         new OfferWords(entries(storeFolder)).find(words);
+    }
+
+    /** Returns the offered files, or else the downloaded ones, that the next agent will serve. */
+    public static List<Share> list(Path storeFolder, boolean offered) throws AgentException {
+        return entries(storeFolder).stream()
+                .filter(entry -> !entry.isAway() && entry.isOffered() == offered)
+                .map(Shares::share)
+                .toList();
     }
 
     private static List<SharedEntry> entries(Path storeFolder) throws AgentException {

@@ -20,7 +20,7 @@ public record Limits(Long upBytesPerSecond, Long downBytesPerSecond) {
     private static void requireSense(Long rate) {
         if (rate != null && rate != 0 && rate < LEAST_BYTES_PER_SECOND) {
             throw new IllegalArgumentException(
-                    "a limit of " + rate + " bytes a second; the least is " + LEAST_BYTES_PER_SECOND);
+                    "a limit of " + rate + " bytes per second is below the minimum of " + LEAST_BYTES_PER_SECOND);
         }
     }
 }

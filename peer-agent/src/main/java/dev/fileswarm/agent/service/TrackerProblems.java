@@ -11,7 +11,7 @@ import dev.fileswarm.agent.tracker.UnreadableAnswerException;
 /** What the tracker's refusals mean for a person who asked the agent for something. */
 public final class TrackerProblems {
     /** Advice for a reference that names no artifact. */
-    public static final String LIST_ARTIFACTS = "fileswarm list --artifacts shows what has been pushed";
+    public static final String LIST_ARTIFACTS = "see what has been pushed: fileswarm list --artifacts";
 
     private TrackerProblems() {}
 
@@ -27,13 +27,13 @@ public final class TrackerProblems {
                         AgentException.Kind.INTEGRITY,
                         "tracker-untrusted",
                         untrusted.getMessage(),
-                        "ask whoever runs the tracker for its join link");
+                        "ask the tracker's operator for its join link");
             case UnreadableAnswerException odd ->
                 new AgentException(
                         AgentException.Kind.FAILED,
                         "not-a-tracker",
                         odd.getMessage(),
-                        "check the tracker's address: fileswarm paths shows it");
+                        "check the tracker's address: fileswarm paths");
         };
     }
 
@@ -56,13 +56,13 @@ public final class TrackerProblems {
 
     private static String adviceFor(TrackerProblemException problem) {
         return switch (problem.code()) {
-            case ProblemCode.UNKNOWN_PEER -> "fileswarm who shows who is here";
-            case ProblemCode.PEER_OFFLINE -> "fileswarm message NAME TEXT waits for it at the tracker";
+            case ProblemCode.UNKNOWN_PEER -> "see who is online: fileswarm who";
+            case ProblemCode.PEER_OFFLINE -> "leave a message instead: fileswarm message NAME TEXT";
             case ProblemCode.ARTIFACT_NOT_FOUND -> LIST_ARTIFACTS;
             case ProblemCode.VERSION_NOT_FOUND, ProblemCode.TAG_NOT_FOUND ->
-                "fileswarm versions NAME lists the versions";
+                "list the versions: fileswarm versions NAME";
             case ProblemCode.VERSION_CONFLICT -> "other pushes to this name are running; try again";
-            case ProblemCode.INBOX_FULL -> "try again when it has read some of its messages";
+            case ProblemCode.INBOX_FULL -> "try again when the recipient has read some messages";
             case ProblemCode.MESSAGE_TOO_LONG -> "send it in parts, or offer it as a file";
             case ProblemCode.TOO_MANY ->
                 "try again in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second");

@@ -116,6 +116,7 @@ class JsonPageTest {
             check(ben, "get", "a.bin", "--background", "--into", into.toString(), "-o", "b.bin");
             check(ben, "stop");
             other.join();
+            check(anna, "shares");
             check(anna, "withdraw", "a.bin");
             check(anna, "logout");
             peer.join();

@@ -21,11 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Downloads of a real agent: left to it, waited for, paused, resumed, cancelled, over restarts. */
 @Order(1) // among the longest classes, so it starts first
+@Timeout(60)
 class DownloadsTest extends ProviderAndAgent {
     @Test
     void a_download_left_to_the_agent_finishes_by_itself_and_stays_listed() throws Exception {
@@ -119,6 +121,7 @@ class DownloadsTest extends ProviderAndAgent {
 
     @Test
     void a_download_that_stopped_before_anything_came_is_not_listed() throws Exception {
+        provider = open("provider");
         assertThat(agent.fetch(wanted.pausedAfter(0), NOBODY).heldChunks()).isZero();
         assertThat(agent.downloads().list()).isEmpty();
     }
@@ -236,7 +239,7 @@ class DownloadsTest extends ProviderAndAgent {
         };
         Await.until(() -> agent.status().downloads() == 1);
         CompletableFuture<FetchReport> second = fetch(wanted, listener);
-        assertThat(waits.get()).contains("is being fetched already");
+        assertThat(waits.get()).contains("is already being downloaded");
 
         agent.downloads().cancel(List.of(), false);
 

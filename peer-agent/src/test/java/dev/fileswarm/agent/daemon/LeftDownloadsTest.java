@@ -111,7 +111,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
         Path taken = Files.writeString(into.resolve("a.mkv"), "mine");
 
         assertThatThrownBy(() -> agent.downloads().resume(List.of()))
-                .hasMessage(taken + " exists already (the others go on)");
+                .hasMessage(taken + " already exists (the others were resumed)");
 
         Await.until(() -> Files.exists(into.resolve("film.mkv")));
         assertThat(taken).hasContent("mine");
@@ -135,7 +135,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
         agent.goOn();
 
         assertThat(now().state()).isEqualTo(DownloadStatus.FAILED);
-        assertThat(now().problem()).contains("is away");
+        assertThat(now().problem()).contains("is not mounted");
         agent.close();
         assertThat(StoredDownloads.read(folder.resolve("agent").resolve("store")))
                 .extracting(DownloadStatus::state)

@@ -95,7 +95,7 @@ class OfferedFilesTest extends ProviderAndAgent {
         fetch(wanted, told::add);
         Await.until(() -> told.stream()
                 .anyMatch(event -> event instanceof AgentEvent.Note(String text)
-                        && text.startsWith("provider sent something wrong")));
+                        && text.startsWith("provider is banned from this download")));
 
         FetchRequest next = new FetchRequest(otherContent, "other.bin", into.toString(), null, null, false, 20L, null);
         assertThat(agent.fetch(next, NOBODY).complete()).isTrue();
@@ -335,9 +335,8 @@ class OfferedFilesTest extends ProviderAndAgent {
                 .hasSize(3)
                 .contains(
                         new AgentEvent.Refused(
-                                link.toString(), "file-refused", "it is a link; offer what it points to"),
-                        new AgentEvent.Refused(
-                                "/dev/null", "file-refused", "it is no plain file, and only those are offered"));
+                                link.toString(), "file-refused", "it is a symbolic link; offer its target instead"),
+                        new AgentEvent.Refused("/dev/null", "file-refused", "it is not a regular file"));
         assertThat(told.getFirst())
                 .isInstanceOfSatisfying(
                         AgentEvent.Note.class,

@@ -176,7 +176,7 @@ class ContentHasherTest {
         for (Path path : new Path[] {link, folder}) {
             assertThatThrownBy(() -> ContentHasher.hash(path, ChunkLayout::standard, HashProgress.NONE))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("not a plain file");
+                    .hasMessageContaining("not a regular file");
         }
         assertThatThrownBy(() -> ContentHasher.hash(folder.resolve("none"), ChunkLayout::standard, HashProgress.NONE))
                 .isInstanceOf(NoSuchFileException.class);

@@ -29,7 +29,7 @@ class OfferWordsTest {
     @Test
     void finds_a_file_and_what_a_folder_holds_by_their_paths() throws Exception {
         assertThat(offers.find(List.of("/old/film.mkv"))).containsExactly(COPY);
-        assertThat(offers.find(List.of("/films"))).containsExactly(FILM, CUT);
+        assertThat(offers.find(List.of("/films"))).containsExactly(FILM, CUT, FETCHED);
     }
 
     @Test
@@ -40,7 +40,7 @@ class OfferWordsTest {
 
     @Test
     void finds_an_offer_once_that_several_words_mean() throws Exception {
-        assertThat(offers.find(List.of("cut.mkv", "/films", "film.mkv"))).containsExactly(CUT, FILM, COPY);
+        assertThat(offers.find(List.of("cut.mkv", "/films", "film.mkv"))).containsExactly(CUT, FILM, FETCHED, COPY);
     }
 
     @Test
@@ -56,8 +56,8 @@ class OfferWordsTest {
 
     @Test
     void refuses_a_word_that_means_no_offer() {
-        for (String word : List.of("/film", "film", "dddddddd", "fetched.mkv"))
+        for (String word : List.of("/film", "film", "eeeeeeee"))
             assertThatThrownBy(() -> offers.find(List.of("cut.mkv", word)))
-                    .hasMessage("nothing is offered here as \"" + word + "\"");
+                    .hasMessage("\"" + word + "\" is not shared from this machine");
     }
 }

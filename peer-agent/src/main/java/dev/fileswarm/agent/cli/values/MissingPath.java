@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.text.Printable;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -21,7 +22,8 @@ public final class MissingPath {
      */
     public static CommandFailure failure(Path path, String code, String kind, String advice) {
         return undecodable(path, code)
-                .orElseGet(() -> CommandFailure.notFound(code, "no such " + kind + ": " + path, advice));
+                .orElseGet(() -> CommandFailure.notFound(
+                        code, "no such " + kind + ": " + Printable.escaped(path.toString()), advice));
     }
 
     /** Returns an error if a part of the path was not valid UTF-8, so that the path is not the one that the user gave. */

@@ -94,7 +94,7 @@ final class Job {
         String problem = stored.problem();
         if (state != JobState.FINISHED && stored.hasData() && !PartialData.isPresent(stored.request())) {
             state = state == JobState.QUEUED ? JobState.AWAITING_DISK : JobState.FAILED;
-            problem = "what had come is not there: its folder is away, or it was deleted";
+            problem = "the partial data is missing: it was deleted, or its disk is not mounted";
         }
         Job job = new Job(stored.request(), Origin.RESTORED, state, problem, null);
         job.hasData = stored.hasData();

@@ -14,53 +14,52 @@ final class JobErrors {
     private JobErrors() {}
 
     static AgentException agentEnding() {
-        return new AgentException(ErrorCode.AGENT_ENDING, "the agent ends", "try again");
+        return new AgentException(ErrorCode.AGENT_ENDING, "the agent is shutting down", "try again");
     }
 
     static AgentException notFound(String name) {
         return new AgentException(
-                ErrorCode.DOWNLOAD_NOT_FOUND,
-                "there is no download \"" + name + "\"",
-                "fileswarm downloads lists them");
+                ErrorCode.DOWNLOAD_NOT_FOUND, "no such download: \"" + name + "\"", "list them: fileswarm downloads");
     }
 
     static AgentException targetInUse(FetchRequest request) {
         return new AgentException(
                 ErrorCode.DOWNLOAD_RUNNING,
-                request.fileName() + " is being fetched into " + request.folder() + " already",
-                "fileswarm downloads shows how far it is; or choose another name (-o NAME)");
+                request.fileName() + " is already being downloaded into " + request.folder(),
+                "choose another name (-o NAME), or see its progress: fileswarm downloads");
     }
 
     static AgentException stillRunning(FetchRequest request) {
         return new AgentException(
-                ErrorCode.DOWNLOAD_RUNNING, request.fileName() + " has not ended yet", "try again in a moment");
+                ErrorCode.DOWNLOAD_RUNNING, request.fileName() + " has not stopped yet", "try again in a moment");
     }
 
     static AgentException alreadyFinished(FetchRequest request) {
         return new AgentException(
-                ErrorCode.DOWNLOAD_FINISHED, request.fileName() + " is finished: " + request.target(), "");
+                ErrorCode.DOWNLOAD_FINISHED, request.fileName() + " is already downloaded: " + request.target(), "");
     }
 
     static AgentException alreadyPartial(FetchRequest request) {
         return new AgentException(
                 ErrorCode.DOWNLOAD_FINISHED,
-                "the chunks of " + request.fileName() + " that were asked for are here",
-                "fileswarm resume fetches the others");
+                "the requested chunks of " + request.fileName() + " are already downloaded",
+                "download the rest: fileswarm resume FILE");
     }
 
     static AgentException cancelled(FetchRequest request) {
         return new AgentException(
                 ErrorCode.CANCELLED,
                 "the download of " + request.fileName() + " was cancelled",
-                "the same command starts it again");
+                "run the same command again to restart it");
     }
 
     /** The idle timeout of a caller that joined the job of another caller has expired. */
     static AgentException joinTimedOut(FetchRequest request, DownloadProgress progress) {
         return new AgentException(
                 ErrorCode.NO_SOURCE,
-                "gave up: nothing comes of the download that is at it already (" + progress.waiting() + ")",
-                "fileswarm why " + request.fileName() + " tells what it waits for");
+                "gave up waiting for the running download, which receives no data (" + progress.waiting() + ")",
+                "see what it is waiting for: fileswarm why "
+                        + request.contentId().shortForm());
     }
 
     /** Combines the failures of a {@code resume} of several jobs; the first one decides the code. */
@@ -68,6 +67,9 @@ final class JobErrors {
         AgentException first = failures.getFirst();
         String messages = failures.stream().map(AgentException::getMessage).collect(Collectors.joining("; "));
         return new AgentException(
-                first.kind(), first.code(), messages + (othersResumed ? " (the others go on)" : ""), first.advice());
+                first.kind(),
+                first.code(),
+                messages + (othersResumed ? " (the others were resumed)" : ""),
+                first.advice());
     }
 }

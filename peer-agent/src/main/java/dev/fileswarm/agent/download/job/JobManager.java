@@ -123,8 +123,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     private Optional<FetchReport> join(Job job, Patience idleTimeout, AgentListener listener)
             throws AgentException, InterruptedException {
         targets.of(job.request()).partialData().prioritize();
-        listener.on(
-                new AgentEvent.Note(job.request().fileName() + " is being fetched already; waiting for that download"));
+        listener.on(new AgentEvent.Note(job.request().fileName() + " is already being downloaded; waiting for it"));
         while (!job.awaitWorkerExit(PROGRESS_INTERVAL)) {
             RunningDownload engine = job.snapshot().engine();
             if (engine == null) continue;
@@ -184,7 +183,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         JobState state = job.state();
         if (state.isCancelled()) return;
         notices.accept("the download of " + job.request().fileName() + " failed: " + failure.getMessage()
-                + (state == JobState.AWAITING_DISK ? "; it goes on by itself once what had come is there again" : ""));
+                + (state == JobState.AWAITING_DISK ? "; it resumes when its disk is back" : ""));
     }
 
     private JobWorker worker(Job job, Runnable onEngineStart) {

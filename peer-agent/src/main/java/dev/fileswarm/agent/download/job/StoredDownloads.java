@@ -17,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 /** Reads the jobs of a home whose agent is not running. */
 @NullMarked
 public final class StoredDownloads {
+    /** The {@code waitingFor} of a job that the next agent restarts. */
+    public static final String QUEUED = "goes on when the agent starts";
+
     private StoredDownloads() {}
 
     /** Like {@link DownloadsService#list}; empty if the home has no store. */
@@ -60,7 +63,7 @@ public final class StoredDownloads {
     }
 
     private static DownloadStatus status(Job job) {
-        String waitingFor = job.state() == JobState.QUEUED ? "goes on when the agent starts" : null;
+        String waitingFor = job.state() == JobState.QUEUED ? QUEUED : null;
         return JobReports.idleStatus(
                 job.snapshot(), () -> PartialData.receivedBytesWithoutAgent(job.request()), waitingFor);
     }

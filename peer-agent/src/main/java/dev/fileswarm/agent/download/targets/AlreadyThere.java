@@ -40,7 +40,7 @@ final class AlreadyThere {
             throws IOException, InterruptedException, StoreException {
         if (!isPlausible(request) || !isWanted(request, listener)) return Optional.empty();
         request.left().forgetMap();
-        listener.on(new AgentEvent.Note(request.target() + " is here already, and was verified"));
+        listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
         return Optional.of(report(request));
     }
 

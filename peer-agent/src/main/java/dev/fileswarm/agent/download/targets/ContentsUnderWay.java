@@ -30,7 +30,7 @@ final class ContentsUnderWay {
         if (other == null) return () -> asWhat.remove(content);
         throw new AgentException(
                 ErrorCode.CONTENT_BEING_FETCHED,
-                "the same content is being fetched already, as " + other,
-                "wait until it is there, and copy it; fileswarm downloads shows how far it is");
+                "the same content is already being downloaded as " + other,
+                "repeat the command when that has finished; see its progress: fileswarm downloads");
     }
 }

@@ -63,7 +63,7 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     @Override
     public void blamed(PeerName peer, String why) {
         blames.add(peer, part.content(), why);
-        tell(new AgentEvent.Note(peer + " sent something wrong and is not asked for this file again: it " + why));
+        tell(new AgentEvent.Note(peer + " is banned from this download for sending bad data: it " + why));
     }
 
     @Override

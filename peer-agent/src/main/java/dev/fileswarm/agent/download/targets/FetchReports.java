@@ -64,8 +64,8 @@ final class FetchReports {
             case INTERNAL -> ErrorCode.INTERNAL;
         };
         String advice = switch (failed.reason()) {
-            case NO_SOURCE -> "fileswarm search-file NAME tells who is online with it";
-            case DISK_FULL -> "make room and repeat the command" + (isKept ? "; what came is kept" : "");
+            case NO_SOURCE -> "see who has it: fileswarm search-file NAME";
+            case DISK_FULL -> "free some space and repeat the command" + (isKept ? "; the partial data is kept" : "");
             default -> failed.advice();
         };
         return new AgentException(code, failed.message(), advice);

@@ -27,8 +27,8 @@ final class FreeTarget {
         }
         throw new AgentException(
                 ErrorCode.FILE_EXISTS,
-                target + " exists already",
-                "choose another name (-o NAME) or folder (--into DIR), or replace it with --force");
+                target + " already exists",
+                "choose another name (-o NAME) or folder (--into DIR), or overwrite it with --force");
     }
 
     /** A link has the name too, wherever it leads. */

@@ -42,7 +42,7 @@ public final class OwnChunks {
         part.requireRoom(wanted);
         for (int chunk : chunks) {
             if (!copy(new ChunkIndex(chunk), own.get(), part, listener)) return;
-            if (chunk == chunks[0]) listener.on(new AgentEvent.Note("this peer has it already, and copies it"));
+            if (chunk == chunks[0]) listener.on(new AgentEvent.Note("copying from a local file with the same content"));
         }
     }
 
@@ -62,7 +62,7 @@ public final class OwnChunks {
         } catch (StoreException e) {
             throw e;
         } catch (IOException | UnprovenException e) {
-            log.info("what is shared as {} cannot be copied: {}", part.content(), e.getMessage());
+            log.info("cannot copy {} from a local file: {}", part.content(), e.getMessage());
             return false;
         }
     }
@@ -92,7 +92,7 @@ public final class OwnChunks {
             own.read(run, into);
             return true;
         } catch (IOException e) {
-            log.info("what is shared as {} cannot be copied: {}", own.content(), e.getMessage());
+            log.info("cannot copy {} from a local file: {}", own.content(), e.getMessage());
             return false;
         }
     }

@@ -49,7 +49,7 @@ final class Plans {
             if (chunk < 0 || chunk >= count) {
                 throw new AgentException(
                         ErrorCode.NO_SUCH_CHUNK,
-                        "there is no chunk " + chunk,
+                        "no such chunk: " + chunk,
                         "this content has chunks 0 to " + (count - 1));
             }
             chosen.add(new ChunkIndex(chunk));

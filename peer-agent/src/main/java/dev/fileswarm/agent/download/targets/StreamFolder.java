@@ -28,7 +28,7 @@ final class StreamFolder {
                         below.skip(1).sorted(Comparator.reverseOrder()).toList();
                 for (Path left : deepestFirst) Files.delete(left);
             } catch (IOException | UncheckedIOException e) {
-                log.warn("what is left of streamed downloads takes room in {}: {}", folder, e.toString());
+                log.warn("cannot delete leftover stream data in {}: {}", folder, e.toString());
             }
         }
         return new StreamFolder(folder);

@@ -76,7 +76,7 @@ public final class UnfinishedFiles implements AutoCloseable {
             }
             open(key, opener, begun, listener);
         } catch (StoreException e) {
-            log.warn("the unfinished file {} is not served: {}", left.fileName(), e.getMessage());
+            log.warn("cannot serve the partial data of {}: {}", left.fileName(), e.getMessage());
         }
     }
 
@@ -92,7 +92,7 @@ public final class UnfinishedFiles implements AutoCloseable {
         try {
             return request.left().receivedBytes();
         } catch (StoreException e) {
-            log.debug("what is there of {} cannot be told: {}", request.fileName(), e.getMessage());
+            log.debug("cannot read the progress of {}: {}", request.fileName(), e.getMessage());
             return 0;
         }
     }
@@ -135,9 +135,7 @@ public final class UnfinishedFiles implements AutoCloseable {
     private void closeIfUnfit(Key key, PartOpener opener) throws StoreException {
         PartFile part = open.get(key);
         if (part == null || inUse.contains(part) || part.isHealthy() && !part.isGone() && opener.accepts(part)) return;
-        log.info(
-                "the unfinished file {} was deleted, is wanted in another form, or its disk has failed: it is opened anew",
-                part.partPath());
+        log.info("reopening {}: it was deleted, its selection has changed, or its disk has failed", part.partPath());
         close(part);
     }
 
@@ -147,13 +145,13 @@ public final class UnfinishedFiles implements AutoCloseable {
         if (inUse.add(part)) return part;
         throw new AgentException(
                 ErrorCode.DOWNLOAD_RUNNING,
-                key.name() + " is being fetched into " + key.folder() + " already",
+                key.name() + " is already being downloaded into " + key.folder(),
                 "wait for that download, or choose another name (-o NAME)");
     }
 
     /** Called under the lock; the caller goes on with {@link #open(Key, PartOpener, FileOpening, AgentListener)} without it. */
     private FileOpening begin(Key key, FetchRequest request) {
-        if (isClosed) throw new CancellationException("the agent ends");
+        if (isClosed) throw new CancellationException("the agent is shutting down");
         FileOpening begun = new FileOpening(key.name(), receivedBytesOfClosed(request));
         opening.put(key, begun);
         return begun;
@@ -207,7 +205,7 @@ public final class UnfinishedFiles implements AutoCloseable {
         try {
             close(part);
         } catch (StoreException e) {
-            log.debug("{} is closed without what its disk has not taken: {}", part.partPath(), e.getMessage());
+            log.debug("closed {} with unwritten data: {}", part.partPath(), e.getMessage());
         }
     }
 

@@ -10,10 +10,10 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "cancel",
-        description = "Ends downloads and takes them off the list; what came is kept on the disk.",
+        description = "Cancel downloads",
         footer = {
             "",
-            "A later \"fileswarm get\" of the same file goes on with what was kept. Finished files stay in any case.",
+            "Removes them from the list. Partial data is kept, so a later \"fileswarm get\" resumes it. Finished files are never deleted.",
             "",
             "Examples:",
             "  fileswarm cancel big.iso",
@@ -21,15 +21,16 @@ import picocli.CommandLine.Option;
             "  fileswarm cancel --all"
         })
 public final class CancelCommand extends DownloadCommand {
-    @Option(names = "--delete", description = "Delete what came of unfinished files.")
+    @Option(names = "--delete", description = "Delete the partial data too.")
     boolean delete;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<DownloadStatus> cancelled = downloads().cancel(chosen(), delete);
-        for (DownloadStatus download : cancelled) output().done("cancelled " + DownloadTable.standing(download));
+        for (DownloadStatus download : cancelled)
+            output().done("cancelled " + DownloadTable.standing(output(), download));
         boolean isLeft = cancelled.stream().anyMatch(CancelCommand::hasUnfinishedFile);
-        if (isLeft && !delete) output().note("what came is kept, and a later get goes on with it; --delete deletes it");
+        if (isLeft && !delete) output().note("the partial data is kept for a later get; --delete removes it");
         return tell(cancelled, "no downloads");
     }
 

@@ -24,10 +24,10 @@ abstract class DownloadCommand extends Command implements Lacking {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE",
-            description = "Downloads, by name, path or the id's first 8 digits or more.")
+            description = "Name, path or content id (8 or more digits) of a download.")
     List<String> files = List.of();
 
-    @Option(names = "--all", description = "All of them.")
+    @Option(names = "--all", description = "Apply to all downloads.")
     boolean all;
 
     @Override
@@ -38,7 +38,7 @@ abstract class DownloadCommand extends Command implements Lacking {
 
     final DownloadsService downloads() throws IOException, AgentException, InterruptedException {
         if (files.isEmpty() == !all) {
-            throw CommandFailure.usage("give the names of downloads, or --all", "fileswarm downloads lists them");
+            throw CommandFailure.usage("specify either downloads or --all", "list them: fileswarm downloads");
         }
         HomeState.checkIfStopped(home(), store -> StoredDownloads.requireKnown(store, chosen()));
         return agent().downloads();

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.download.job.StoredDownloads;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.PeerShare;
@@ -15,7 +16,8 @@ public final class DownloadTable {
     private DownloadTable() {}
 
     static void show(Output output, List<DownloadStatus> downloads, String whenEmpty) {
-        Table table = new Table(output, "download", "FILE", "STATE", "DONE", "SIZE", "SPEED", "LEFT", "");
+        Table table = new Table(output, "download", "FILE", "STATE", "DONE", "SIZE", "SPEED", "LEFT", "")
+                .optional("LEFT", "SIZE", "SPEED");
         for (DownloadStatus download : downloads) {
             table.add(
                     RecordFields.of(download),
@@ -25,7 +27,7 @@ public final class DownloadTable {
                     Sizes.of(download.totalBytes()),
                     download.bytesPerSecond() == 0 ? "-" : Count.rate(download.bytesPerSecond()),
                     download.secondsLeft() == null ? "-" : Sizes.time(download.secondsLeft()),
-                    remark(download));
+                    output.wording(remark(download), pipedRemark(download)));
         }
         table.print(whenEmpty);
     }
@@ -41,8 +43,10 @@ public final class DownloadTable {
     }
 
     /** How far it had come when something was done to it; what it does from now on is not known yet. */
-    static String standing(DownloadStatus download) {
-        String problem = download.problem() == null ? "" : "; it had failed: " + download.problem();
+    static String standing(Output output, DownloadStatus download) {
+        String problem = download.problem() == null
+                ? ""
+                : output.wording("; last error: ", "; it had failed: ") + download.problem();
         return download.name() + " at " + percent(download) + " of " + Sizes.of(download.totalBytes()) + problem;
     }
 
@@ -51,13 +55,22 @@ public final class DownloadTable {
         return (total == 0 ? 100 : download.bytes() * 100 / total) + " %";
     }
 
-    private static String remark(DownloadStatus download) {
+    /** The released wording, which scripts may match. */
+    private static String pipedRemark(DownloadStatus download) {
         if (download.problem() != null) return download.problem() + "; \"resume\" goes on with it";
+        if (download.state().equals(DownloadStatus.PARTIAL))
+            return "the chunks that were asked for; \"resume\" fetches the others";
+        return StoredDownloads.QUEUED.equals(download.waitingFor()) ? StoredDownloads.QUEUED : remark(download);
+    }
+
+    private static String remark(DownloadStatus download) {
+        if (download.problem() != null) return download.problem() + "; \"resume\" retries";
+        if (StoredDownloads.QUEUED.equals(download.waitingFor())) return "resumes when the agent starts";
         if (download.waitingFor() != null && !download.waitingFor().equals(download.state()))
             return download.waitingFor();
         if (download.state().equals(DownloadStatus.FINISHED)) return download.folder();
         if (download.state().equals(DownloadStatus.PARTIAL))
-            return "the chunks that were asked for; \"resume\" fetches the others";
+            return "has the requested chunks; \"resume\" downloads the rest";
         return download.peers().stream().map(PeerShare::peer).collect(Collectors.joining(", "));
     }
 }

@@ -14,11 +14,10 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "downloads",
-        description = "Shows the downloads of this home: how far they are, and why they wait.",
+        description = "List downloads and their progress",
         footer = {
             "",
-            "Those that were left to the agent (get --background, resume) stay in the list when they are finished, until",
-            "\"fileswarm cancel FILE\" takes them off it.",
+            "Finished background downloads stay listed until \"fileswarm cancel\" removes them. The newest 1,000 are kept.",
             "",
             "Examples:",
             "  fileswarm downloads",

@@ -9,10 +9,10 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "pause",
-        description = "Pauses downloads: nothing more is asked for, what came is kept and served.",
+        description = "Pause downloads",
         footer = {
             "",
-            "Paused downloads stay so, after a restart of the agent too, until \"fileswarm resume\".",
+            "The partial data is kept and still served. A download stays paused, even across restarts, until \"fileswarm resume\".",
             "",
             "Examples:",
             "  fileswarm pause big.iso",
@@ -22,7 +22,7 @@ public final class PauseCommand extends DownloadCommand {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<DownloadStatus> paused = downloads().pause(chosen());
-        for (DownloadStatus download : paused) output().done("paused " + DownloadTable.standing(download));
-        return tell(paused, "nothing runs");
+        for (DownloadStatus download : paused) output().done("paused " + DownloadTable.standing(output(), download));
+        return tell(paused, output().wording("no download is running", "nothing runs"));
     }
 }

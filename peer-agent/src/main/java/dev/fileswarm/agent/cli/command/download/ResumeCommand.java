@@ -9,10 +9,10 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "resume",
-        description = "Goes on with downloads that were paused or failed, in the background.",
+        description = "Resume paused or failed downloads",
         footer = {
             "",
-            "Where no agent runs, one is started in the background. \"fileswarm downloads\" shows how far it is.",
+            "They continue in the background agent, which is started if needed. \"fileswarm downloads\" shows their progress.",
             "",
             "Examples:",
             "  fileswarm resume big.iso",
@@ -22,7 +22,8 @@ public final class ResumeCommand extends DownloadCommand {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<DownloadStatus> resumed = downloads().resume(chosen());
-        for (DownloadStatus download : resumed) output().done("going on with " + DownloadTable.standing(download));
+        for (DownloadStatus download : resumed)
+            output().done(output().wording("resumed ", "going on with ") + DownloadTable.standing(output(), download));
         return tell(resumed, "nothing is paused");
     }
 }

@@ -18,11 +18,10 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "why",
-        description = "Tells what bounds a download now: a limit, the disk, a link, busy or missing holders.",
+        description = "Explain why a download is slow",
         footer = {
             "",
-            "What comes first bounds it now; what follows would else, or will before the end. It is",
-            "read from what was measured in the last seconds; nothing is sent to find out.",
+            "Names the bottleneck first: a rate limit, the disk, a link, or busy or missing peers. The lines after it would limit the download next. It uses measurements from the last few seconds, and sends no test traffic.",
             "",
             "Examples:",
             "  fileswarm why big.iso",
@@ -33,7 +32,7 @@ public final class WhyCommand extends Command {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE",
-            description = "Downloads, by name, path or the id's first 8 digits or more; all where none is named.")
+            description = "Name, path or content id (8 or more digits) of a download (default: all).")
     List<String> files = List.of();
 
     @Override

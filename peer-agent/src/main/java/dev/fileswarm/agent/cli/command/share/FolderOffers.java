@@ -2,11 +2,11 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Advice;
-import dev.fileswarm.agent.cli.output.Printable;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.text.Printable;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -51,9 +51,9 @@ final class FolderOffers {
         dotFiles = 0;
         countLeftOut(folder);
         command.output()
-                .note("the files in " + Printable.escaped(folder.toString())
-                        + " are offered under their base names: paths are dropped, and " + Count.of(links, "link")
-                        + " and " + Count.of(dotFiles, "dot-file")
+                .note("offering the files in " + Printable.escaped(folder.toString())
+                        + " under their base names: paths are dropped, and " + Count.of(links, "link") + " and "
+                        + Count.of(dotFiles, "dot-file")
                         + " are left out. To share the folder as a whole: fileswarm push "
                         + Advice.quoted(folder.toString()));
     }

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.hash.ContentHasher;
 import dev.fileswarm.agent.hash.FileChangingException;
 import dev.fileswarm.agent.hash.HashedFile;
@@ -22,21 +22,20 @@ final class Hashing {
         requireFile(file);
         try {
             return ContentHasher.hash(
-                    file.toRealPath(), layoutOf, (done, total) -> output.progress(text(file, done, total)));
+                    file.toRealPath(),
+                    layoutOf,
+                    (done, total) -> output.progress("hashing " + file.getFileName(), done, total));
         } catch (FileChangingException e) {
             throw CommandFailure.failed(
-                    "file-changing", file + " changed while it was read", null, "try again when nothing writes to it");
+                    "file-changing",
+                    file + " changed while it was being read",
+                    null,
+                    "try again when nothing is writing to it");
         } catch (MadeUpFileException e) {
-            throw CommandFailure.usage(
-                    file + " has no size: the system makes it up when it is read", "copy it, and name the copy");
+            throw CommandFailure.usage(file + " is a virtual file without a fixed size", "copy it, and use the copy");
         } finally {
             output.progress("");
         }
-    }
-
-    private static String text(Path file, long doneBytes, long totalBytes) {
-        long percent = totalBytes == 0 ? 100 : doneBytes * 100 / totalBytes;
-        return "hashing " + file.getFileName() + "  " + percent + " %  of " + Sizes.of(totalBytes);
     }
 
     static void requireFile(Path file) {
@@ -44,10 +43,10 @@ final class Hashing {
             throw CommandFailure.usage(file + " is a folder", "name the files in it");
         }
         if (!Files.exists(file)) {
-            throw CommandFailure.notFound("no-such-file", "there is no file " + file, "check the path");
+            throw MissingPath.failure(file, "no-such-file", "file", "check the path");
         }
         if (!Files.isRegularFile(file)) {
-            throw CommandFailure.usage(file + " is no plain file", "name a plain file");
+            throw CommandFailure.usage(file + " is not a regular file", "copy its data to a file first");
         }
     }
 }

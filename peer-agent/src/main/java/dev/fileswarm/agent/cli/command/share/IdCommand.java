@@ -2,13 +2,13 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
-import dev.fileswarm.agent.cli.output.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.tree.scan.ScanOptions;
 import dev.fileswarm.agent.tree.scan.ScanResult;
@@ -27,10 +27,10 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "id",
-        description = "Prints the content ids of files, and the tree ids of folders; nothing is sent anywhere.",
+        description = "Print the ids of local files or folders",
         footer = {
             "",
-            "The first 64 digits are what BitTorrent v2 calls the pieces root.",
+            "Nothing is sent anywhere. The first 64 digits of a file's id are its BitTorrent v2 pieces root.",
             "",
             "Examples:",
             "  fileswarm id big.iso",
@@ -42,10 +42,10 @@ public final class IdCommand extends Command {
     @Parameters(arity = "1..*", paramLabel = "FILE", description = "Files or folders to hash.")
     List<Path> files;
 
-    @Option(names = "--chunks", paramLabel = "N", description = "Cut into exactly N chunks.")
+    @Option(names = "--chunks", paramLabel = "N", description = "Split into exactly N chunks.")
     Integer chunks;
 
-    @Option(names = "--chunk-size", paramLabel = "SIZE", description = "Cut into chunks of this size, such as 1MiB.")
+    @Option(names = "--chunk-size", paramLabel = "SIZE", description = "Split into chunks of this size, such as 1MiB.")
     String chunkSize;
 
     @Mixin
@@ -83,7 +83,7 @@ public final class IdCommand extends Command {
     private void printTree(Path folder, Path local, ScanOptions options) throws IOException, InterruptedException {
         if (chunks != null || chunkSize != null) {
             throw CommandFailure.usage(
-                    folder + " is a folder, whose chunks cannot be chosen", "leave out --chunks and --chunk-size");
+                    "cannot choose the chunks of a folder: " + folder, "leave out --chunks and --chunk-size");
         }
         ScanResult tree = LocalTrees.scan(local, options, output());
         output().line(tree.id() + "  " + Printable.of(folder.toString()));
@@ -99,13 +99,13 @@ public final class IdCommand extends Command {
         try {
             return Hashing.hash(file, layoutOf, output()).content();
         } catch (IllegalArgumentException e) {
-            throw CommandFailure.usage(file + " cannot be cut like that: " + e.getMessage(), "choose other chunks");
+            throw CommandFailure.usage(file + ": " + e.getMessage(), "change --chunks or --chunk-size");
         }
     }
 
     private LongFunction<ChunkLayout> layout() {
         if (chunks != null && chunkSize != null) {
-            throw CommandFailure.usage("--chunks and --chunk-size contradict each other", "give one of them");
+            throw CommandFailure.usage("--chunks cannot be combined with --chunk-size", "leave one of them out");
         }
         if (chunks != null) return size -> ChunkLayout.ofChunkCount(size, chunks);
         if (chunkSize == null) return ChunkLayout::standard;

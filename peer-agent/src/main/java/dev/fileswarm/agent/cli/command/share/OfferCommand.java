@@ -4,12 +4,13 @@ import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.AgentReporter;
-import dev.fileswarm.agent.cli.output.Printable;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PushRequest;
@@ -26,12 +27,10 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "offer",
-        description = "Offers files to everybody, and serves them from now on; of a folder, all files below it.",
+        description = "Share files with everyone",
         footer = {
             "",
-            "A bare name is looked for here, then in the folder of \"fileswarm setdir\". Where no agent runs yet, one",
-            "is started in the background. The files of a folder are offered under their base names, without links and",
-            "dot-files; \"fileswarm push\" shares a folder as a whole.",
+            "Starts the agent in the background if needed. A bare name is looked up in the current folder, then in the one set with \"fileswarm setdir\". A folder is offered as separate files under their base names, without links and dot files; \"fileswarm push\" shares a folder as a whole.",
             "",
             "Examples:",
             "  fileswarm offer big.iso",
@@ -43,14 +42,19 @@ public final class OfferCommand extends Command {
     @Parameters(arity = "0..*", paramLabel = "FILE", description = "Files or folders.")
     List<Path> files = List.of();
 
-    @Option(names = "--chunks", paramLabel = "N", description = "Cut into exactly N chunks.")
+    @Option(names = "--chunks", paramLabel = "N", description = "Split into exactly N chunks.")
     Integer chunks;
 
-    @Option(names = "--chunk-size", paramLabel = "SIZE", description = "Cut into chunks of this size, such as 1MiB.")
+    @Option(names = "--chunk-size", paramLabel = "SIZE", description = "Split into chunks of this size, such as 1MiB.")
     String chunkSize;
 
-    @Option(names = "--sha1", description = "State the SHA-1 too, for older tools.")
+    @Option(names = "--sha1", description = "Also publish the SHA-1, for older tools.")
     boolean sha1;
+
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "List every file with its id.")
+    boolean verbose;
 
     @Mixin
     LimitOptions limits = new LimitOptions();
@@ -68,10 +72,19 @@ public final class OfferCommand extends Command {
         List<String> toOffer = pushOrExplainFolders(request.paths());
         if (toOffer.isEmpty()) return ExitStatus.OK;
         OfferRequest rest = new OfferRequest(toOffer, request.chunks(), request.chunkSize(), sha1, false);
-        OfferReport report =
-                BackgroundAgent.runningOrStarted(invocation(), limits).offer(rest, new AgentReporter(output()));
+        OfferReport report = offer(BackgroundAgent.runningOrStarted(invocation(), limits), rest);
         output().result(RecordFields.of(report));
         return report.refused() == 0 ? ExitStatus.OK : ExitStatus.FAILED;
+    }
+
+    private OfferReport offer(AgentService agent, OfferRequest request)
+            throws IOException, AgentException, InterruptedException {
+        if (!output().isForPerson()) return agent.offer(request, new AgentReporter(output()));
+        // A user who chooses the chunks wants to see their numbers.
+        OfferSummary summary = new OfferSummary(output(), verbose || chunks != null || chunkSize != null);
+        OfferReport report = agent.offer(request, summary);
+        summary.finish();
+        return report;
     }
 
     /** Pushes the folders that a person wants pushed instead, and returns the paths that are still to be offered. */
@@ -105,10 +118,10 @@ public final class OfferCommand extends Command {
 
     private OfferRequest request() {
         if (chunks != null && chunkSize != null) {
-            throw CommandFailure.usage("--chunks and --chunk-size contradict each other", "give one of them");
+            throw CommandFailure.usage("--chunks cannot be combined with --chunk-size", "leave one of them out");
         }
         if (chunks != null && chunks < 1) {
-            throw CommandFailure.usage("--chunks " + chunks + " is less than 1", "give 1 or more");
+            throw CommandFailure.usage("invalid value " + chunks + " for --chunks", "give 1 or more");
         }
         Long chunkBytes = chunkSize == null ? null : (Long) Sizes.parse(chunkSize, "--chunk-size");
         List<String> paths = files.stream().map(file -> find(file).toString()).toList();
@@ -125,7 +138,7 @@ public final class OfferCommand extends Command {
         }
         String why = !isBareName || config().sharedFolder().isPresent()
                 ? "check the path"
-                : "check the name, or say where such files are: fileswarm setdir DIR";
-        throw CommandFailure.notFound("file-not-found", "there is no file " + Printable.escaped(here.toString()), why);
+                : "check the name, or set the folder to look in: fileswarm setdir DIR";
+        throw MissingPath.failure(here, "file-not-found", "file", why);
     }
 }

@@ -1,27 +1,33 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.offer.StoredShares;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.store.Spellings;
 import dev.fileswarm.agent.tree.share.TreeLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "withdraw",
-        description = "Stops sharing offered files and artifacts; the files stay where they are.",
+        description = "Stop sharing files or artifacts",
         footer = {
+            "",
+            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk. An unfinished download is cancelled, and its data is kept.",
             "",
             "Examples:",
             "  fileswarm withdraw big.iso",
@@ -32,34 +38,75 @@ public final class WithdrawCommand extends Command {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "A name as offered, a file or folder, a content id or its beginning, or an artifact.")
+            description = "Name, path, folder, content id or id prefix, or artifact.")
     List<String> files;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        List<String> asPaths = files.stream().map(this::meant).toList();
-        List<Share> withdrawn;
-        try {
-            withdrawn = withdraw(asPaths);
-        } catch (AgentException e) {
-            // OWNER/NAME looks like a relative path, which is what it means if anything is shared there.
-            List<String> asReferences = files.stream()
-                    .map(word -> isReference(word) ? word : meant(word))
-                    .toList();
-            if (e.kind() != AgentException.Kind.NOT_FOUND || asReferences.equals(asPaths)) throw e;
-            withdrawn = withdraw(asReferences);
+        List<ServedItem> unfinished = ServedItem.unfinishedDownloads(home());
+        Map<Boolean, List<String>> byIsUnfinished = files.stream()
+                .collect(Collectors.partitioningBy(
+                        word -> !namedBy(word, unfinished).isEmpty()));
+        List<Share> withdrawn = new ArrayList<>();
+        if (!byIsUnfinished.get(false).isEmpty()) withdrawn.addAll(withdrawShared(byIsUnfinished.get(false)));
+        for (String word : byIsUnfinished.get(true))
+            withdrawn.addAll(withdrawOrCancel(word, namedBy(word, unfinished)));
+        for (Share share : withdrawn) {
+            output().line(output().wording(
+                            "withdrew " + share.name(), "withdrawn " + share.name() + "  " + share.content()));
         }
-        for (Share share : withdrawn) output().line("withdrawn " + share.name() + "  " + share.content());
         output().result(Map.of(
                 "withdrawn", withdrawn.stream().map(RecordFields::of).toList()));
         return ExitStatus.OK;
     }
 
-    private List<Share> withdraw(List<String> named) throws IOException, AgentException, InterruptedException {
-        if (BackgroundAgent.running(home()).isEmpty()) {
-            Path store = home().storeFolder();
-            StoredShares.requireOffered(store, TreeLibrary.namingNoStoredTree(store, named));
+    private List<ServedItem> namedBy(String word, List<ServedItem> items) {
+        List<String> spellings = Spellings.of(surroundings().absoluteIfPath(word));
+        return items.stream()
+                .filter(item -> spellings.contains(item.name()) || spellings.contains(item.path()))
+                .toList();
+    }
+
+    /** Cancels unfinished downloads only if the word names nothing else. */
+    private List<Share> withdrawOrCancel(String word, List<ServedItem> unfinished)
+            throws IOException, AgentException, InterruptedException {
+        try {
+            return withdrawShared(List.of(word));
+        } catch (AgentException e) {
+            if (e.kind() != AgentException.Kind.NOT_FOUND) throw e;
         }
+        agent().downloads().cancel(unfinished.stream().map(ServedItem::path).toList(), /* delete= */ false);
+        output().note("cancelled the unfinished download of " + word + "; its data is kept");
+        return unfinished.stream()
+                .map(item -> {
+                    ContentId content = ContentId.parse(item.content());
+                    return new Share(
+                            item.name(),
+                            item.content(),
+                            content.sizeBytes(),
+                            content.layout().chunkCount(),
+                            item.path());
+                })
+                .toList();
+    }
+
+    private List<Share> withdrawShared(List<String> words) throws IOException, AgentException, InterruptedException {
+        List<String> asPaths = words.stream().map(this::meant).toList();
+        try {
+            return withdraw(asPaths);
+        } catch (AgentException e) {
+            // OWNER/NAME looks like a relative path, which is what it means if anything is shared there.
+            List<String> asReferences = words.stream()
+                    .map(word -> isReference(word) ? word : meant(word))
+                    .toList();
+            if (e.kind() != AgentException.Kind.NOT_FOUND || asReferences.equals(asPaths)) throw e;
+            return withdraw(asReferences);
+        }
+    }
+
+    private List<Share> withdraw(List<String> named) throws IOException, AgentException, InterruptedException {
+        HomeState.checkIfStopped(
+                home(), store -> StoredShares.requireOffered(store, TreeLibrary.namingNoStoredTree(store, named)));
         return agent().withdraw(named);
     }
 
@@ -76,6 +123,8 @@ public final class WithdrawCommand extends Command {
             Path here = surroundings().resolve(Path.of(file));
             if (!file.isEmpty() && Files.isDirectory(here))
                 return here.toRealPath().toString();
+            if (file.contains("/") && Files.isRegularFile(here))
+                return here.getParent().toRealPath().resolve(here.getFileName()).toString();
         } catch (IOException | InvalidPathException e) {
             // it is none
         }

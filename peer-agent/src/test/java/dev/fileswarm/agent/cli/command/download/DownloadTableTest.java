@@ -2,12 +2,19 @@ package dev.fileswarm.agent.cli.command.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.service.DownloadStatus;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How a download stands, in one line. */
 class DownloadTableTest {
+    private static final Output PIPE =
+            Output.of(new CommandLineRunner(Path.of("")).surroundings(), new GlobalOptions());
+
     private static DownloadStatus download(String state, String problem) {
         return new DownloadStatus("a.bin", "/into", "id", state, 500, 1_000, 0, null, List.of(), null, problem, null);
     }
@@ -15,7 +22,7 @@ class DownloadTableTest {
     @Test
     void one_that_is_listed_says_what_goes_on_with_it() {
         assertThat(DownloadTable.line(download(DownloadStatus.FAILED, "nobody is there")))
-                .endsWith("failed  nobody is there; \"resume\" goes on with it");
+                .endsWith("failed  nobody is there; \"resume\" retries");
         assertThat(DownloadTable.line(download(DownloadStatus.PARTIAL, null))).contains("\"resume\"");
     }
 
@@ -23,8 +30,8 @@ class DownloadTableTest {
     void one_that_something_was_done_to_is_told_without_what_is_over() {
         DownloadStatus running = new DownloadStatus(
                 "a.bin", "/into", "id", DownloadStatus.RUNNING, 500, 1_000, 70, 7L, List.of(), "anna", null, null);
-        assertThat(DownloadTable.standing(running)).isEqualTo("a.bin at 50 % of 1000 B");
-        assertThat(DownloadTable.standing(download(DownloadStatus.FAILED, "nobody is there")))
+        assertThat(DownloadTable.standing(PIPE, running)).isEqualTo("a.bin at 50 % of 1000 B");
+        assertThat(DownloadTable.standing(PIPE, download(DownloadStatus.FAILED, "nobody is there")))
                 .isEqualTo("a.bin at 50 % of 1000 B; it had failed: nobody is there");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,5 +217,20 @@ class GetCommandTest {
         } finally {
             dora.run("stop");
         }
+    }
+
+    @Test
+    void with_the_tracker_down_each_retry_is_printed_once_and_the_agent_stays_silent() throws IOException {
+        CommandLineRunner emil = homes.registered("emil");
+        AgentHomes.succeed(emil, "list");
+        FakeTracker gone = FakeTracker.start();
+        gone.close();
+
+        var ran = emil.with("FILESWARM_TRACKER", gone.url()).run("get", "b.csv", "--give-up-after", "1");
+
+        assertThat(ran.err().lines().filter(line -> line.contains(gone.url())))
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
+        assertThat(ran.err()).doesNotContain("serving meanwhile");
     }
 }

@@ -42,7 +42,7 @@ class StreamToFullDiskTest {
         var ran = anna.runOntoFullDisk("get", "film.mkv", "-o", "-", "--quiet");
 
         assertThat(ran.err()).isEqualToNormalizingNewlines("""
-                fileswarm: the answer could not be written to standard output
+                fileswarm: cannot write to standard output
                   why: No space left on device
                 """);
         assertThat(ran.status()).isEqualTo(ExitStatus.FAILED.code());

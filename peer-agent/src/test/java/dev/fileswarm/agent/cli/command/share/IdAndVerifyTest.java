@@ -53,7 +53,7 @@ class IdAndVerifyTest {
 
         assertThat(ran.status()).isEqualTo(3);
         assertThat(ran.out().lines()).hasSize(2);
-        assertThat(ran.err()).containsOnlyOnce("there is no file").containsOnlyOnce("is no plain file");
+        assertThat(ran.err()).containsOnlyOnce("no such file").containsOnlyOnce("is not a regular file");
         var json = fileswarm.run("id", "--json", "missing", "empty");
         assertThat(json.out()).contains("\"type\":\"id\"").doesNotContain("\"type\":\"result\"");
         assertThat(json.err().lines()).hasSize(1).first().asString().contains("\"type\":\"error\"");
@@ -68,7 +68,7 @@ class IdAndVerifyTest {
 
     @Test
     void chunks_that_cannot_be_are_refused_with_words() {
-        assertThat(fileswarm.run("id", "empty", "--chunks", "2").err()).contains("cannot be cut into 2 chunks");
+        assertThat(fileswarm.run("id", "empty", "--chunks", "2").err()).contains("cannot split 0 bytes into 2 chunks");
         assertThat(fileswarm.run("id", "data.bin", "--chunks", "0").status()).isEqualTo(2);
         assertThat(fileswarm.run("id", "data.bin", "--chunk-size", "1B").err()).contains("use at least");
         assertThat(fileswarm
@@ -87,7 +87,7 @@ class IdAndVerifyTest {
     @Test
     void a_missing_file_and_a_folder_are_told_apart() {
         assertThat(fileswarm.run("id", "missing").status()).isEqualTo(3);
-        assertThat(fileswarm.run("id", ".", "--chunks", "2").err()).contains("is a folder");
+        assertThat(fileswarm.run("id", ".", "--chunks", "2").err()).contains("chunks of a folder");
         assertThat(fileswarm.run("id").status()).isEqualTo(2);
     }
 

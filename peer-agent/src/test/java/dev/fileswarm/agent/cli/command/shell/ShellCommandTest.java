@@ -136,7 +136,7 @@ class ShellCommandTest {
 
         var ran = new CommandLineRunner(folder).typing("downloads\ncancel x\n").run("--home", elsewhere, "shell");
 
-        assertThat(ran.err()).contains("fileswarm --home " + elsewhere + " downloads lists them");
+        assertThat(ran.err()).contains("fileswarm --home " + elsewhere + " downloads");
     }
 
     @ParameterizedTest

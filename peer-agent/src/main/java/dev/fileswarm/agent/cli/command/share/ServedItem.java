@@ -1,0 +1,91 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import dev.fileswarm.agent.cli.access.HomeState;
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.download.job.StoredDownloads;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.offer.StoredShares;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.tree.share.StoredTrees;
+import dev.fileswarm.agent.tree.share.TreeCopy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/** A file or a folder that the agent of a home serves to other peers. */
+@NullMarked
+record ServedItem(Kind kind, String name, String content, long sizeBytes, String path) {
+    /** Why it is served. */
+    enum Kind {
+        OFFERED,
+        PUSHED,
+        SNAPSHOT,
+        DOWNLOADED,
+        /** The verified chunks of an unfinished download. */
+        PARTIAL;
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Lists everything that is served, or will be once an agent runs, by kind and name. */
+    static List<ServedItem> all(Home home) throws IOException, AgentException, InterruptedException {
+        List<ServedItem> items = new ArrayList<>(unfinishedDownloads(home));
+        for (Share file :
+                HomeState.read(home, AgentService::shares, store -> StoredShares.list(store, /* offered= */ true))) {
+            items.add(of(Kind.OFFERED, file));
+        }
+        for (Share file : HomeState.read(
+                home,
+                agent -> agent.downloads().seededFiles(),
+                store -> StoredShares.list(store, /* offered= */ false))) {
+            items.add(of(Kind.DOWNLOADED, file));
+        }
+        for (TreeCopy copy : StoredTrees.list(home.storeFolder())) {
+            if (copy.missingSinceMillis() == 0) items.add(of(copy));
+        }
+        items.sort(Comparator.comparing(ServedItem::kind)
+                .thenComparing(ServedItem::name)
+                .thenComparing(ServedItem::path));
+        return items;
+    }
+
+    /** Lists the unfinished downloads that have data. */
+    static List<ServedItem> unfinishedDownloads(Home home) throws IOException, AgentException, InterruptedException {
+        return HomeState.read(home, agent -> agent.downloads().list(), StoredDownloads::read).stream()
+                .filter(download -> download.bytes() > 0 && !download.state().equals(DownloadStatus.FINISHED))
+                .map(download -> new ServedItem(
+                        Kind.PARTIAL,
+                        download.name(),
+                        download.content(),
+                        download.bytes(),
+                        Path.of(download.folder(), download.name()).toString()))
+                .toList();
+    }
+
+    private static ServedItem of(Kind kind, Share file) {
+        return new ServedItem(kind, file.name(), file.content(), file.size(), file.path());
+    }
+
+    private static ServedItem of(TreeCopy copy) {
+        Kind kind = switch (copy.origin()) {
+            case PUSHED -> Kind.PUSHED;
+            case SNAPSHOT -> Kind.SNAPSHOT;
+            case DOWNLOADED -> Kind.DOWNLOADED;
+        };
+        return new ServedItem(
+                kind,
+                copy.artifact() + ":v" + copy.version(),
+                copy.body(),
+                ContentId.parse(copy.body()).sizeBytes(),
+                copy.path());
+    }
+}

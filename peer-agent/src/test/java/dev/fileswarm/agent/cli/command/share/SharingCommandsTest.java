@@ -1,0 +1,121 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.cli.AgentHomes;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.transfer.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code offer}, {@code shares} and {@code withdraw}, between homes whose agents run in this process. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(60)
+class SharingCommandsTest {
+    private AgentHomes homes;
+    private CommandLineRunner anna;
+    private CommandLineRunner ben;
+    private Path folder;
+
+    @BeforeAll
+    void start(@TempDir Path shared) throws IOException {
+        homes = new AgentHomes(shared);
+        anna = homes.online("anna");
+        ben = homes.online("ben");
+    }
+
+    @AfterAll
+    void stop() throws InterruptedException {
+        homes.stop();
+    }
+
+    @BeforeEach
+    void useFolder(@TempDir Path own) {
+        folder = own;
+    }
+
+    private String file(String path, String text) throws IOException {
+        Files.createDirectories(folder.resolve(path).getParent());
+        return Files.writeString(folder.resolve(path), text).toString();
+    }
+
+    private CommandLineRunner annaOnTerminal() {
+        return new CommandLineRunner(anna.home().getParent()).onTerminal().with("NO_COLOR", "1");
+    }
+
+    @Test
+    void a_terminal_gets_the_command_for_the_receiver() throws IOException {
+        var ran = annaOnTerminal().run("offer", file("my notes.txt", "notes"));
+
+        assertThat(ran.out()).isEqualTo("offered my notes.txt  5 B\non other machines: fileswarm get 'my notes.txt'\n");
+    }
+
+    @Test
+    void a_terminal_gets_a_summary_of_many_files_and_a_pipe_gets_all() throws IOException {
+        for (int i = 10; i < 30; i++) file("f" + i, "" + i);
+
+        var summary = annaOnTerminal().typing("n\n").run("offer", folder.toString());
+
+        assertThat(summary.out())
+                .hasLineCount(7)
+                .contains("... and 15 more: 20 files, 40 B\n")
+                .endsWith("fileswarm get f10\n");
+        assertThat(anna.run("offer", folder.toString()).out().lines())
+                .hasSize(20)
+                .allMatch(line -> line.startsWith("already-offered f"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"offer", "id"})
+    void the_part_of_a_path_that_is_not_utf8_is_named(String command) {
+        var ran = anna.run(command, folder + "/caf\uFFFD/menu.txt");
+
+        assertThat(ran.status()).isEqualTo(ExitStatus.NOT_FOUND.code());
+        assertThat(ran.err()).contains("the name \"caf\uFFFD\" is not valid UTF-8");
+    }
+
+    @Test
+    void everything_that_is_served_is_listed_and_can_be_withdrawn() throws IOException {
+        AgentHomes.succeed(
+                anna, "offer", file("whole.txt", "whole"), file("half.txt", "half and half"), "--chunks", "2");
+        file("model/weights", "1 2 3");
+        AgentHomes.succeed(anna, "push", folder.resolve("model").toString());
+        AgentHomes.succeed(ben, "offer", file("own.txt", "own"));
+        AgentHomes.succeed(ben, "get", "whole.txt", "anna/model");
+        AgentHomes.succeed(ben, "get", "half.txt", "--chunks", "0");
+
+        assertThat(ben.run("shares").out().lines().skip(1).map(line -> line.replaceFirst("(\\S+) +(\\S+).*", "$1 $2")))
+                .containsExactly(
+                        "own.txt offered", "anna/model:v1 downloaded", "whole.txt downloaded", "half.txt partial");
+
+        AgentHomes.succeed(ben, "withdraw", "own.txt", "anna/model:v1", "whole.txt", "half.txt");
+
+        assertThat(ben.run("shares").out()).isEqualTo("nothing is shared\n");
+        assertThat(ben.home().resolveSibling("whole.txt")).hasContent("whole");
+        Await.until(() -> !anna.run("search-file", "whole.txt").out().contains("ben")
+                && !anna.run("search-file", "half.txt").out().contains("ben"));
+    }
+
+    @Test
+    void a_home_without_an_agent_lists_what_its_next_agent_will_serve() throws IOException {
+        AgentHomes.succeed(anna, "offer", file("later.txt", "later"));
+        CommandLineRunner cleo = homes.registered("cleo");
+        AgentHomes.succeed(cleo, "get", "later.txt");
+
+        var ran = cleo.run("shares", "--json");
+
+        assertThat(ran.out()).contains("\"kind\":\"downloaded\",\"name\":\"later.txt\"", "\"serving\":false");
+        assertThat(cleo.agents()).isEmpty();
+    }
+}
