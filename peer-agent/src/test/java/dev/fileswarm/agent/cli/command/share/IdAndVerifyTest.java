@@ -117,7 +117,7 @@ class IdAndVerifyTest {
 
         var changed = fileswarm.run("verify", "data.bin", id);
         assertThat(changed.status()).isEqualTo(6);
-        assertThat(changed.err()).contains("data.bin is not that content").contains("its bytes give");
+        assertThat(changed.err()).contains("data.bin does not match").contains("its content id is");
 
         Files.write(folder.resolve("data.bin"), new byte[1_000_001]);
         assertThat(fileswarm.run("verify", "data.bin", id).err()).contains("1000001 bytes");
@@ -140,6 +140,6 @@ class IdAndVerifyTest {
 
         var away = fileswarm.run("verify", "data.bin", "offered.bin");
         assertThat(away.status()).isZero();
-        assertThat(away.err()).contains("the tracker is away");
+        assertThat(away.err()).contains("using the cached file list");
     }
 }
