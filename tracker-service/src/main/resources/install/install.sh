@@ -226,7 +226,7 @@ host_name() {
 
 # With --default-name, a home keeps the name that it has, and a name that is taken gets a number.
 join_tracker() {
-    if [ -n "$name" ]; then set -- --name "$name"; else set -- --default-name "$(host_name)"; fi
+    if [ -n "$name" ]; then set -- --name "$name"; else set -- "--default-name=$(host_name)"; fi
     printf '%s\n' "$link" | fileswarm join - "$@" ||
         fail "Fileswarm is installed, but joining $url failed" "correct the error above and run this line again" $?
 }

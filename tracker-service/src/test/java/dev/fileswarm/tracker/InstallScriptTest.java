@@ -119,7 +119,7 @@ class InstallScriptTest {
         assertThat(machine.home().resolve(".local/bin/fileswarm")).isExecutable();
         assertThat(machine.files()).noneMatch(file -> file.contains("/.fileswarm."));
         assertThat(machine.calls())
-                .containsExactly("join - --default-name node7 <" + url + "#" + fingerprint + "." + SECRET + "> ");
+                .containsExactly("join - --default-name=node7 <" + url + "#" + fingerprint + "." + SECRET + "> ");
     }
 
     @Test
@@ -159,7 +159,7 @@ class InstallScriptTest {
 
         succeed(line);
 
-        assertThat(machine.calls().getFirst()).startsWith("join - --default-name " + peerName + " <");
+        assertThat(machine.calls().getFirst()).startsWith("join - --default-name=" + peerName + " <");
         assertThat(machine.home().resolve("x")).doesNotExist();
     }
 
