@@ -4,6 +4,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,14 +75,15 @@ public final class SystemAccount {
         }
     }
 
-    static ProcessBuilder relay(SystemTools tools, Installation installation, List<String> arguments) {
+    static ProcessBuilder relay(SystemTools tools, Installation installation, List<String> arguments)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 tools.require("setpriv").toString(),
                 "--reuid=" + NAME,
                 "--regid=" + NAME,
                 "--init-groups",
                 "--no-new-privs",
-                installation.launcher().toString()));
+                launcher(tools, installation).toString()));
         List<String> forwarded = new ArrayList<>(arguments);
         forwarded.remove(OPTION);
         command.addAll(forwarded);
@@ -89,6 +91,14 @@ public final class SystemAccount {
         builder.environment().clear();
         builder.environment().putAll(environment(tools.environment(), installation));
         return builder;
+    }
+
+    /** Prefers the system-wide link to the launcher, so that hints say "fileswarm" instead of a long path. */
+    private static Path launcher(SystemTools tools, Installation installation) throws IOException {
+        Path link = tools.find("fileswarm")
+                .filter(found -> found.startsWith("/usr"))
+                .orElse(null);
+        return link != null && Files.isSameFile(link, installation.launcher()) ? link : installation.launcher();
     }
 
     private static Map<String, String> environment(Map<String, String> ofRoot, Installation installation) {
@@ -100,6 +110,10 @@ public final class SystemAccount {
         environment.put("FILESWARM_SERVICE", UNIT);
         environment.put("FILESWARM_JAVA_HOME", installation.javaHome().toString());
         environment.put("FILESWARM_NO_BUILD", "1");
+        // To write its performance counters, the JVM leaves the working folder. It cannot return to one that the
+        // account
+        // may not read, such as /root, and relative paths would then point into /tmp.
+        environment.merge("FILESWARM_JAVA_OPTS", "-XX:+PerfDisableSharedMem", (given, added) -> given + " " + added);
         return environment;
     }
 

@@ -27,16 +27,18 @@ class SystemAccountTest {
     @Test
     void the_command_runs_as_the_account_without_roots_variables() throws IOException {
         Path setpriv = fakes.add("setpriv", "exit 0");
-        Installation installation = new Installation(Path.of("/opt/bin/fileswarm"), Path.of("/opt"), Path.of("/jre"));
+        Path launcher = fakes.add("fileswarm", "exit 0");
+        Installation installation = new Installation(launcher, Path.of("/opt"), Path.of("/jre"));
 
         ProcessBuilder relay =
                 SystemAccount.relay(tools, installation, List.of("--system", "broadcast", "try", "--system"));
 
         assertThat(relay.command())
                 .startsWith(setpriv.toString(), "--reuid=fileswarm", "--regid=fileswarm")
-                .endsWith("/opt/bin/fileswarm", "broadcast", "try", "--system");
+                .endsWith(launcher.toString(), "broadcast", "try", "--system");
         assertThat(relay.environment())
                 .containsEntry("FILESWARM_HOME", "/var/lib/fileswarm")
+                .containsEntry("FILESWARM_JAVA_OPTS", "-XX:+PerfDisableSharedMem")
                 .containsEntry("TERM", "xterm")
                 .doesNotContainKey("API_TOKEN");
     }
