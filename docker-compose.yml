@@ -46,7 +46,7 @@ x-tracker: &tracker
     target: tracker
     args: &build-args
       BUILD_IMAGE: ${FILESWARM_MAVEN_IMAGE:-maven:3-eclipse-temurin-25}
-      RUNTIME_IMAGE: ${FILESWARM_JAVA_IMAGE:-eclipse-temurin:25-jre}
+      RUNTIME_IMAGE: ${FILESWARM_JAVA_IMAGE:-debian:stable-slim}
       MAVEN_OPTIONS: ${FILESWARM_MAVEN_OPTIONS:-}
   command:
     - --bind=0.0.0.0

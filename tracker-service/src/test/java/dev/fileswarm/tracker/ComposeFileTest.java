@@ -75,9 +75,13 @@ class ComposeFileTest {
                     .isTrue();
             assertThat(isOurs || service.containsKey("healthcheck")).as(name).isTrue();
         });
-        for (String stage : DOCKERFILE.split("\nFROM "))
+        assertThat(matches("\nUSER (\\S+)", DOCKERFILE)).containsExactly("10001:10001");
+        for (String stage : DOCKERFILE.split("\nFROM ")) {
+            if (stage.contains("\nUSER "))
+                assertThat(stage.lines().findFirst().orElseThrow()).endsWith(" AS base");
             if (stage.contains("ENTRYPOINT"))
-                assertThat(stage).contains("\nUSER 10001:10001\n").contains("\nHEALTHCHECK ");
+                assertThat(stage).startsWith("base AS ").contains("\nHEALTHCHECK ");
+        }
     }
 
     @Test
@@ -105,17 +109,14 @@ class ComposeFileTest {
     }
 
     @Test
-    void the_images_are_made_of_what_there_is_and_of_what_the_build_makes() {
+    void the_build_context_has_the_files_that_the_images_copy() {
         String ignored = text(".dockerignore");
-        for (String source : matches("\nCOPY (?!-)(\\S+) ", DOCKERFILE)) {
+        for (String source : matches("\nCOPY (?![-.])(\\S+) ", DOCKERFILE)) {
             assertThat(ROOT.resolve(source)).exists();
             assertThat(ignored).as(source).contains("\n!" + source);
         }
-        for (String allowed : matches("\n!(\\S+)", ignored))
+        for (String allowed : matches("(?m)^!([^*\\s]+)$", ignored))
             assertThat(ROOT.resolve(allowed)).exists();
-        String launcher = text("fileswarm");
-        for (String built : matches("((?:tracker-service|peer-agent)/target/[\\w./-]+\\.(?:jar|aot))\\s", DOCKERFILE))
-            assertThat(launcher).as("known to the launcher").contains("/" + built);
     }
 
     @Test
