@@ -1,12 +1,13 @@
 openapi: 3.1.0
 info:
   description: |-
-    Who has what, and who is here. The bytes go from peer to peer.
+    The tracker records which peers are online and which files they share. File data moves directly between peers.
 
-    JSON throughout, times in UTC (ISO 8601), binary values in base64url without padding. A field that means nothing here is refused. Every error is a problem (RFC 9457) with a stable `code`. Writes are safe to repeat. Lists are pages: send `next` of one as `after` of the following.
+    Bodies are JSON, times are ISO 8601 in UTC, and binary values are base64url without padding. Integers have no decimal point or exponent. Unknown fields and parameters are rejected. Errors are RFC 9457 problems with a stable `code`. Writes are safe to retry. Lists are paged: pass a page's `next` as `after`.
 
-    To try it here: register a name without a key, press Authorize, and paste the token of the answer.
+    To try the API here, register a name without a key (`POST /api/v1/peers`), select Authorize, and paste the token from the response.
   license:
+    identifier: Apache-2.0
     name: Apache-2.0
   title: Fileswarm tracker
   version: "1"
@@ -16,38 +17,38 @@ servers:
 security:
 - token: []
 tags:
+- description: "The tracker's identity, version and access mode."
+  name: tracker
+- description: "Registration, presence and addresses."
+  name: peers
+- description: Signing in and out.
+  name: sessions
+- description: Offering and finding files by name.
+  name: offers
+- description: "File contents, identified by content id."
+  name: contents
+- description: Which peers hold which chunks.
+  name: swarm
+- description: Named folders with signed versions.
+  name: artifacts
+- description: Live notifications.
+  name: events
+- description: Direct messages and broadcasts. A message is stored until its recipient
+    acknowledges it.
+  name: messages
+- description: Keys and addresses for a direct private link between two peers.
+  name: introductions
 - description: "Blocked peers cannot send you messages or open private links, and\
     \ see you as offline. They are not notified."
   name: blocks
-- description: Named folders with signed versions.
-  name: artifacts
-- description: "To one, or to everybody online. They are kept until the receiver acknowledges\
-    \ them."
-  name: messages
-- description: "Registration, presence and addresses."
-  name: peers
-- description: "The tracker's identity, version and access mode."
-  name: tracker
-- description: "What happens, as it happens."
-  name: events
-- description: Signing in and out.
-  name: sessions
-- description: "Which files there are, and who says so."
-  name: offers
-- description: Keys and addresses for a direct private link between two peers.
-  name: introductions
 - description: Bans. Changes require the operator token from the tracker's data folder.
   name: operator
-- description: "What the files are: bytes, by their id, and who holds them."
-  name: contents
-- description: Who holds which chunks.
-  name: swarm
 paths:
   /api/v1/announcements:
     post:
-      description: "It is a heartbeat too, and answered like one. For each content\
-        \ the highest (epoch, sequence) stays; repeating a request changes nothing.\
-        \ no-key for a name without a key."
+      description: "Also counts as a heartbeat, and has the same response. For each\
+        \ content, the announcement with the highest (epoch, sequence) wins, so retries\
+        \ are safe. Requires a key (`no-key`)."
       operationId: announce
       requestBody:
         content:
@@ -87,10 +88,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `bad-content-id`: This is no content id."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `bad-content-id`: Invalid content id."
         "401":
           content:
             application/problem+json:
@@ -101,8 +101,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -113,7 +112,7 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -122,7 +121,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -131,7 +130,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -140,7 +139,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "413":
           content:
             application/problem+json:
@@ -149,7 +148,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -158,7 +157,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -167,7 +166,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -185,7 +184,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -194,7 +193,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -203,8 +202,8 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Announce what one holds
+          description: "`store-unavailable`: Store unavailable."
+      summary: Announce the chunks you hold
       tags:
       - swarm
   /api/v1/artifacts:
@@ -223,25 +222,39 @@ paths:
           type: string
           maxLength: 255
           minLength: 0
+          not:
+            type: string
+            pattern: "^\\s*[^\\p{L}\\p{N}\\s][^\\p{L}\\p{N}]*$"
       - description: The whole name. Case matters.
-        example: hello
         in: query
         name: name
         required: false
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - in: query
         name: owner
         required: false
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - description: The 'next' of the previous page.
         in: query
         name: after
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -272,9 +285,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -285,8 +298,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "406":
           content:
             application/problem+json:
@@ -295,7 +307,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -304,7 +316,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -313,7 +325,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -331,7 +343,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -340,7 +352,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -349,7 +361,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -368,13 +380,23 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       responses:
         "204":
           description: No Content
@@ -392,9 +414,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -405,8 +427,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -424,7 +445,7 @@ paths:
                   $ref: "#/components/examples/artifact-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`artifact-not-found`: No such artifact."
+          description: "`artifact-not-found`: Artifact not found."
         "406":
           content:
             application/problem+json:
@@ -433,7 +454,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -442,7 +463,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -451,7 +472,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -469,7 +490,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -478,7 +499,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -487,7 +508,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Remove an artifact with all its versions
       tags:
       - artifacts
@@ -500,13 +521,23 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       responses:
         "200":
           content:
@@ -528,9 +559,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -541,8 +572,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "404":
           content:
             application/problem+json:
@@ -551,7 +581,7 @@ paths:
                   $ref: "#/components/examples/artifact-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`artifact-not-found`: No such artifact."
+          description: "`artifact-not-found`: Artifact not found."
         "406":
           content:
             application/problem+json:
@@ -560,7 +590,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -569,7 +599,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -578,7 +608,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -596,7 +626,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -605,7 +635,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -614,7 +644,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -633,13 +663,23 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       responses:
         "200":
           content:
@@ -661,9 +701,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -674,8 +714,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "406":
           content:
             application/problem+json:
@@ -684,7 +723,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -693,7 +732,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -702,7 +741,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -720,7 +759,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -729,7 +768,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -738,7 +777,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -756,19 +795,31 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - description: The 'next' of the previous page.
         in: query
         name: after
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -799,9 +850,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -812,8 +863,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "404":
           content:
             application/problem+json:
@@ -822,7 +872,7 @@ paths:
                   $ref: "#/components/examples/artifact-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`artifact-not-found`: No such artifact."
+          description: "`artifact-not-found`: Artifact not found."
         "406":
           content:
             application/problem+json:
@@ -831,7 +881,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -840,7 +890,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -849,7 +899,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -867,7 +917,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -876,7 +926,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -885,7 +935,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -903,19 +953,35 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - example: latest
         in: path
         name: tag
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       responses:
         "204":
           description: No Content
@@ -933,9 +999,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -946,8 +1012,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -958,7 +1023,7 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -971,8 +1036,8 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer. `artifact-not-found`: No such\
-            \ artifact. `tag-not-found`: No such tag."
+          description: "`unknown-peer`: Peer not found. `artifact-not-found`: Artifact\
+            \ not found. `tag-not-found`: Tag not found."
         "406":
           content:
             application/problem+json:
@@ -981,7 +1046,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -990,7 +1055,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -999,7 +1064,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -1017,7 +1082,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -1026,7 +1091,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -1035,7 +1100,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Remove a tag
       tags:
       - artifacts
@@ -1048,19 +1113,35 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - example: latest
         in: path
         name: tag
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       responses:
         "200":
           content:
@@ -1082,9 +1163,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -1095,8 +1176,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "404":
           content:
             application/problem+json:
@@ -1107,8 +1187,8 @@ paths:
                   $ref: "#/components/examples/tag-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`artifact-not-found`: No such artifact. `tag-not-found`: No\
-            \ such tag."
+          description: "`artifact-not-found`: Artifact not found. `tag-not-found`:\
+            \ Tag not found."
         "406":
           content:
             application/problem+json:
@@ -1117,7 +1197,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -1126,7 +1206,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -1135,7 +1215,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -1153,7 +1233,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -1162,7 +1242,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -1171,7 +1251,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -1190,26 +1270,41 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - example: latest
         in: path
         name: tag
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       requestBody:
         content:
           application/json:
             examples:
               form:
-                summary: "The form; the signature must be a real one, which covers\
-                  \ the cluster's id"
+                summary: Template (replace the signature)
                 value:
                   counter: 1790000000001
                   number: 1
@@ -1240,10 +1335,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -1254,8 +1348,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -1268,8 +1361,8 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `bad-signature`: The signature\
-            \ does not fit. `no-key`: This name has no key."
+          description: "`not-allowed`: Not allowed. `bad-signature`: Invalid signature.\
+            \ `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -1282,8 +1375,8 @@ paths:
                   $ref: "#/components/examples/version-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer. `artifact-not-found`: No such\
-            \ artifact. `version-not-found`: No such version."
+          description: "`unknown-peer`: Peer not found. `artifact-not-found`: Artifact\
+            \ not found. `version-not-found`: Version not found."
         "406":
           content:
             application/problem+json:
@@ -1292,7 +1385,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -1301,7 +1394,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "409":
           content:
             application/problem+json:
@@ -1310,8 +1403,8 @@ paths:
                   $ref: "#/components/examples/version-conflict"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`version-conflict`: The version number or tag counter has\
-            \ been used."
+          description: "`version-conflict`: Version number or tag counter already\
+            \ used."
         "413":
           content:
             application/problem+json:
@@ -1320,7 +1413,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -1329,7 +1422,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -1338,7 +1431,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -1356,7 +1449,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -1365,7 +1458,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -1374,7 +1467,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Create or move a tag
       tags:
       - artifacts
@@ -1389,19 +1482,31 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - description: The 'next' of the previous page.
         in: query
         name: after
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -1432,9 +1537,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -1445,8 +1550,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "404":
           content:
             application/problem+json:
@@ -1455,7 +1559,7 @@ paths:
                   $ref: "#/components/examples/artifact-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`artifact-not-found`: No such artifact."
+          description: "`artifact-not-found`: Artifact not found."
         "406":
           content:
             application/problem+json:
@@ -1464,7 +1568,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -1473,7 +1577,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -1482,7 +1586,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -1500,7 +1604,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -1509,7 +1613,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -1518,7 +1622,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -1539,20 +1643,29 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       requestBody:
         content:
           application/json:
             examples:
               form:
-                summary: "The form; the signatures must be real ones, which cover\
-                  \ the cluster's id"
+                summary: Template (replace both signatures)
                 value:
                   body: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
                   files: 1
@@ -1600,11 +1713,10 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `bad-content-id`: This is no content id. `name-invalid`:\
-            \ This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `bad-content-id`: Invalid content id. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -1615,8 +1727,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -1629,8 +1740,8 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `bad-signature`: The signature\
-            \ does not fit. `no-key`: This name has no key."
+          description: "`not-allowed`: Not allowed. `bad-signature`: Invalid signature.\
+            \ `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -1639,7 +1750,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -1648,7 +1759,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -1657,7 +1768,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "409":
           content:
             application/problem+json:
@@ -1666,8 +1777,8 @@ paths:
                   $ref: "#/components/examples/version-conflict"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`version-conflict`: The version number or tag counter has\
-            \ been used."
+          description: "`version-conflict`: Version number or tag counter already\
+            \ used."
         "413":
           content:
             application/problem+json:
@@ -1676,7 +1787,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -1685,7 +1796,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -1694,7 +1805,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -1712,7 +1823,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -1721,7 +1832,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -1730,7 +1841,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Publish a version and move a tag to it
       tags:
       - artifacts
@@ -1746,13 +1857,23 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - example: 1
         in: path
         name: number
@@ -1786,9 +1907,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -1799,8 +1920,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -1811,7 +1931,7 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -1824,8 +1944,8 @@ paths:
                   $ref: "#/components/examples/version-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer. `artifact-not-found`: No such\
-            \ artifact. `version-not-found`: No such version."
+          description: "`unknown-peer`: Peer not found. `artifact-not-found`: Artifact\
+            \ not found. `version-not-found`: Version not found."
         "406":
           content:
             application/problem+json:
@@ -1834,7 +1954,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "409":
           content:
             application/problem+json:
@@ -1852,7 +1972,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -1861,7 +1981,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -1879,7 +1999,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -1888,7 +2008,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -1897,7 +2017,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Remove a version
       tags:
       - artifacts
@@ -1910,13 +2030,23 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - example: hello
         in: path
         name: name
         required: true
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - example: 1
         in: path
         name: number
@@ -1946,9 +2076,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -1959,8 +2089,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "404":
           content:
             application/problem+json:
@@ -1971,8 +2100,8 @@ paths:
                   $ref: "#/components/examples/version-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`artifact-not-found`: No such artifact. `version-not-found`:\
-            \ No such version."
+          description: "`artifact-not-found`: Artifact not found. `version-not-found`:\
+            \ Version not found."
         "406":
           content:
             application/problem+json:
@@ -1981,7 +2110,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -1990,7 +2119,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -1999,7 +2128,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -2017,7 +2146,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -2026,7 +2155,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -2035,7 +2164,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -2054,6 +2183,8 @@ paths:
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -2082,9 +2213,8 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
         "401":
           content:
             application/problem+json:
@@ -2095,8 +2225,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "406":
           content:
             application/problem+json:
@@ -2105,7 +2234,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -2114,7 +2243,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -2123,7 +2252,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -2141,7 +2270,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -2150,7 +2279,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -2159,7 +2288,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: List banned names
       tags:
       - operator
@@ -2174,7 +2303,11 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "204":
           description: No Content
@@ -2190,9 +2323,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here. `name-invalid`:\
-            \ This cannot be a name."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -2203,8 +2335,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -2222,7 +2353,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -2231,7 +2362,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -2240,7 +2371,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -2258,7 +2389,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -2267,7 +2398,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -2276,7 +2407,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Lift a ban
       tags:
       - operator
@@ -2292,7 +2423,11 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "204":
           description: No Content
@@ -2308,9 +2443,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here. `name-invalid`:\
-            \ This cannot be a name."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -2321,8 +2455,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -2340,7 +2473,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -2349,7 +2482,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -2358,7 +2491,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -2376,7 +2509,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -2385,7 +2518,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -2394,7 +2527,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Ban a name and its key
       tags:
       - operator
@@ -2408,6 +2541,8 @@ paths:
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -2436,9 +2571,8 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
         "401":
           content:
             application/problem+json:
@@ -2449,8 +2583,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -2468,7 +2601,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -2477,7 +2610,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -2486,7 +2619,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -2495,7 +2628,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -2513,7 +2646,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -2522,7 +2655,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -2531,7 +2664,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: List the peers that you have blocked
       tags:
       - blocks
@@ -2545,7 +2678,11 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "204":
           description: No Content
@@ -2561,9 +2698,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here. `name-invalid`:\
-            \ This cannot be a name."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -2574,8 +2710,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -2595,8 +2730,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer. `not-blocked`: This name is\
-            \ not blocked."
+          description: "`unknown-peer`: Peer not found. `not-blocked`: Name not blocked."
         "406":
           content:
             application/problem+json:
@@ -2605,7 +2739,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -2614,7 +2748,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -2623,7 +2757,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -2641,7 +2775,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -2650,7 +2784,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -2659,7 +2793,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Unblock a peer
       tags:
       - blocks
@@ -2675,7 +2809,11 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "201":
           content:
@@ -2695,9 +2833,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here. `name-invalid`:\
-            \ This cannot be a name."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -2708,8 +2845,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -2727,7 +2863,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -2736,7 +2872,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "409":
           content:
             application/problem+json:
@@ -2745,7 +2881,7 @@ paths:
                   $ref: "#/components/examples/already-blocked"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`already-blocked`: This name is blocked already."
+          description: "`already-blocked`: Name already blocked."
         "413":
           content:
             application/problem+json:
@@ -2754,7 +2890,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -2763,7 +2899,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "422":
           content:
             application/problem+json:
@@ -2772,7 +2908,7 @@ paths:
                   $ref: "#/components/examples/yourself"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`yourself`: That is yourself."
+          description: "`yourself`: Cannot target yourself."
         "429":
           content:
             application/problem+json:
@@ -2790,7 +2926,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -2799,7 +2935,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -2808,21 +2944,20 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Block a peer
       tags:
       - blocks
   /api/v1/broadcasts:
     post:
-      description: "Except those who have blocked the sender, of whom only the number\
-        \ is told."
+      description: "Peers that have blocked the sender are skipped, and only counted."
       operationId: broadcast
       requestBody:
         content:
           application/json:
             examples:
               plain:
-                summary: To everybody
+                summary: To all online peers
                 value:
                   text: hello all
             schema:
@@ -2834,13 +2969,13 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Broadcast"
-          description: It was stored before.
+          description: A message with this id was already stored.
         "201":
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/Broadcast"
-          description: Stored.
+          description: The message was stored.
         "400":
           content:
             application/problem+json:
@@ -2859,11 +2994,10 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `empty-message`: The message is empty. `message-too-long`:\
-            \ The message is too long."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `empty-message`: Empty message. `message-too-long`: Message\
+            \ too long."
         "401":
           content:
             application/problem+json:
@@ -2874,8 +3008,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -2893,7 +3026,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -2902,7 +3035,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -2911,7 +3044,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "409":
           content:
             application/problem+json:
@@ -2920,7 +3053,7 @@ paths:
                   $ref: "#/components/examples/message-id-used"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`message-id-used`: The id belongs to another message."
+          description: "`message-id-used`: Message id already used."
         "413":
           content:
             application/problem+json:
@@ -2929,7 +3062,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -2938,7 +3071,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -2947,7 +3080,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -2965,7 +3098,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -2974,7 +3107,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -2983,8 +3116,8 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Send a message to everybody online
+          description: "`store-unavailable`: Store unavailable."
+      summary: Broadcast a message to all online peers
       tags:
       - messages
   /api/v1/challenges:
@@ -2997,12 +3130,12 @@ paths:
           application/json:
             examples:
               register:
-                summary: To register ann
+                summary: Register ann
                 value:
                   name: ann
                   purpose: register
               signIn:
-                summary: To sign ann in
+                summary: Sign in as ann
                 value:
                   name: ann
                   purpose: sign-in
@@ -3032,10 +3165,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
         "406":
           content:
             application/problem+json:
@@ -3044,7 +3176,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -3053,7 +3185,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "413":
           content:
             application/problem+json:
@@ -3062,7 +3194,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -3071,7 +3203,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -3080,7 +3212,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -3098,7 +3230,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -3107,7 +3239,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -3116,31 +3248,33 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security: []
       summary: Get a nonce to sign
       tags:
       - sessions
   /api/v1/contents:
     get:
-      description: "Those that somebody offers or holds, online or not. With a prefix\
-        \ of 8 digits or more: what an abbreviated id may mean."
+      description: "Lists the contents that any peer offers or holds, online or offline,\
+        \ sorted by id. Use `prefix` to expand an abbreviated id."
       operationId: listContents
       parameters:
-      - description: "8 hex digits or more of the id, or all of it."
+      - description: "The start of a content id, at least 8 hex digits."
         example: b283788f
         in: query
         name: prefix
         required: false
         schema:
           type: string
-          pattern: "[0-9a-fA-F]{8,64}|[0-9a-fA-F]{64}-[0-9]*(-[cn]?[0-9]*)?"
-      - description: The 'next' of the page before.
+          pattern: "^([0-9a-fA-F]{8,64}|[0-9a-fA-F]{64}-[0-9]*(-[cn]?[0-9]*)?)$"
+      - description: The `next` cursor of the previous page.
         in: query
         name: after
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -3169,9 +3303,8 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
         "401":
           content:
             application/problem+json:
@@ -3182,8 +3315,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "406":
           content:
             application/problem+json:
@@ -3192,7 +3324,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -3201,7 +3333,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -3210,7 +3342,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -3228,7 +3360,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -3237,7 +3369,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -3246,17 +3378,16 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
-      summary: List contents by id
+      summary: List contents
       tags:
       - contents
   /api/v1/contents/{content}:
     get:
-      description: content-not-found when nobody offers or holds it; bad-content-id
-        when this is no id.
+      description: Fails with `content-not-found` if no peer offers or holds it.
       operationId: getContent
       parameters:
       - example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
@@ -3265,7 +3396,10 @@ paths:
         required: true
         schema:
           type: string
-          description: "ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT."
+          description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
+            \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
+            \ 65,536 non-empty chunks."
+          pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
       responses:
         "200":
           content:
@@ -3285,9 +3419,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here. `bad-content-id`:\
-            \ This is no content id."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter. `bad-content-id`: Invalid content id."
         "401":
           content:
             application/problem+json:
@@ -3298,8 +3431,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "404":
           content:
             application/problem+json:
@@ -3308,7 +3440,7 @@ paths:
                   $ref: "#/components/examples/content-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`content-not-found`: No such content."
+          description: "`content-not-found`: Content not found."
         "406":
           content:
             application/problem+json:
@@ -3317,7 +3449,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -3326,7 +3458,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -3335,7 +3467,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -3353,7 +3485,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -3362,7 +3494,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -3371,19 +3503,19 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
-      summary: Look a content up
+      summary: Get a content
       tags:
       - contents
   /api/v1/contents/{content}/fetchers:
     post:
-      description: "Peers that know each other before they hold anything pass the\
-        \ first chunks on at once. Others hear of the caller for half a minute, those\
-        \ who ask the same tracker; to stay among them, ask again. At random where\
-        \ there are more than the limit. no-key for a name without a key."
+      description: "Returns other peers that are downloading the content, so that\
+        \ they can connect before they hold any chunks. This tracker lists the caller\
+        \ for 30 seconds; repeat the request to stay listed. If there are more than\
+        \ `limit`, returns a random sample. Requires a key (`no-key`)."
       operationId: joinFetchers
       parameters:
       - example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
@@ -3392,7 +3524,10 @@ paths:
         required: true
         schema:
           type: string
-          description: "ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT."
+          description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
+            \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
+            \ 65,536 non-empty chunks."
+          pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
       - in: query
         name: limit
         required: false
@@ -3423,9 +3558,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `bad-content-id`: This is no content id."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `bad-content-id`: Invalid\
+            \ content id."
         "401":
           content:
             application/problem+json:
@@ -3436,8 +3571,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -3448,7 +3582,7 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -3457,7 +3591,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -3466,7 +3600,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -3475,7 +3609,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -3484,7 +3618,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -3502,7 +3636,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -3511,7 +3645,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -3520,15 +3654,16 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
-      summary: "Say that one fetches a content, and hear who else does"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Join the downloaders of a content
       tags:
       - swarm
   /api/v1/contents/{content}/holders:
     get:
-      description: "Where there are more than the limit, a random sample that prefers\
-        \ those with more of the chunks asked for. content-not-found when nobody offers\
-        \ or holds it, no-such-chunk for a chunk it has not."
+      description: "If there are more than `limit`, returns a random sample that favors\
+        \ peers with more of the requested chunks. Fails with `content-not-found`\
+        \ if no peer offers or holds the content, and with `no-such-chunk` if a chunk\
+        \ number is out of range."
       operationId: listHolders
       parameters:
       - example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
@@ -3537,9 +3672,11 @@ paths:
         required: true
         schema:
           type: string
-          description: "ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT."
-      - description: "Chunk numbers, such as 0,2,3; all chunks when absent."
-        example: "0"
+          description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
+            \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
+            \ 65,536 non-empty chunks."
+          pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
+      - description: "Chunk numbers, such as 0,2,3 (default: all)."
         in: query
         name: chunks
         required: false
@@ -3548,6 +3685,8 @@ paths:
           items:
             type: integer
             format: int32
+            maximum: 65535
+            minimum: 0
       - in: query
         name: limit
         required: false
@@ -3580,10 +3719,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `bad-content-id`: This is no content id. `no-such-chunk`:\
-            \ The content has no such chunk."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `bad-content-id`: Invalid\
+            \ content id. `no-such-chunk`: Chunk not found."
         "401":
           content:
             application/problem+json:
@@ -3594,8 +3732,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "404":
           content:
             application/problem+json:
@@ -3604,7 +3741,7 @@ paths:
                   $ref: "#/components/examples/content-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`content-not-found`: No such content."
+          description: "`content-not-found`: Content not found."
         "406":
           content:
             application/problem+json:
@@ -3613,7 +3750,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -3622,7 +3759,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -3631,7 +3768,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -3649,7 +3786,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -3658,7 +3795,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -3667,37 +3804,36 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
-      summary: "Who online holds a content, or some of its chunks"
+      summary: List the online holders of a content
       tags:
       - swarm
   /api/v1/events:
     get:
       description: |-
-        One stream for each session: a new one ends the old one. Events are hints, and may come more than once; the resources are the truth.
+        Each session has one stream; opening another closes the first. Events may be delivered more than once. Treat them as hints, and the resources as authoritative.
 
         | event | data |
         |---|---|
         | `ready` | `{trackerId, leaseSeconds}`; always first |
-        | `peer-online` | a Peer; also when its addresses changed |
+        | `peer-online` | a Peer; also sent when its addresses change |
         | `peer-offline` | `{name, lastSeenAt}` |
-        | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, gathered for up to 250 ms |
-        | `message` | a Message of one's inbox, which stays there until it is acknowledged |
-        | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: somebody wants a private link |
-        | `resync` | `{reason}`: events are gone that this client has not seen, read the resources again |
-        | `cursor` | `{}`: nothing happened; only its id counts |
+        | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, batched for up to 250 ms |
+        | `message` | a Message, which stays in your inbox until you acknowledge it |
+        | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
+        | `resync` | `{reason}`: events were missed; reload the resources |
+        | `cursor` | `{}`: only advances the event id |
         | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced` or `signed-out`; the stream ends |
 
-        Each event's id is a cursor. Whoever comes back with the last one as `Last-Event-ID`, to any tracker of the same store, gets what came since, for 15 minutes or so. A comment every 10 seconds shows that the stream is alive.
+        To resume, send the id of the last event as `Last-Event-ID` to any tracker of the cluster. Events are kept for about 15 minutes. A keep-alive comment is sent every 10 seconds.
 
-        Swagger UI shows nothing before the stream has ended: to see events as they come, use `curl -N`.
+        Swagger UI shows nothing until the stream ends. Use `curl -N` to watch events live.
       operationId: streamEvents
       parameters:
-      - description: "What to hear of: presence, files, messages, introductions; all\
-          \ when absent."
+      - description: "Topics to subscribe to (default: all)."
         in: query
         name: topics
         required: false
@@ -3705,13 +3841,18 @@ paths:
           type: array
           items:
             type: string
-      - description: The id of the last event that was seen.
+            enum:
+            - presence
+            - files
+            - messages
+            - introductions
+      - description: The id of the last event received.
         in: header
         name: Last-Event-ID
         required: false
         schema:
           type: string
-      - description: "The same, for clients that cannot set headers."
+      - description: "Same as `Last-Event-ID`, for clients that cannot set headers."
         in: query
         name: lastEventId
         required: false
@@ -3723,7 +3864,7 @@ paths:
             text/event-stream:
               schema:
                 type: string
-          description: The stream.
+          description: The event stream.
         "400":
           content:
             application/problem+json:
@@ -3736,9 +3877,8 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
         "401":
           content:
             application/problem+json:
@@ -3749,8 +3889,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -3768,7 +3907,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -3777,7 +3916,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -3786,7 +3925,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -3795,7 +3934,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -3813,7 +3952,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -3822,7 +3961,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -3831,8 +3970,8 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Hear what happens (server-sent events)
+          description: "`store-unavailable`: Store unavailable."
+      summary: Stream events (server-sent events)
       tags:
       - events
   /api/v1/introductions:
@@ -3846,7 +3985,7 @@ paths:
           application/json:
             examples:
               toAnn:
-                summary: Somebody with a key asks for ann
+                summary: Request an introduction to ann
                 value:
                   to: ann
             schema:
@@ -3875,10 +4014,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -3889,8 +4027,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -3903,8 +4040,8 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `no-key`: This name has no key.\
-            \ `blocked`: The other side does not want to hear from you."
+          description: "`not-allowed`: Not allowed. `no-key`: Key required. `blocked`:\
+            \ Blocked by the recipient."
         "404":
           content:
             application/problem+json:
@@ -3913,7 +4050,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -3922,7 +4059,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -3931,7 +4068,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "409":
           content:
             application/problem+json:
@@ -3940,7 +4077,7 @@ paths:
                   $ref: "#/components/examples/peer-offline"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`peer-offline`: The peer is offline."
+          description: "`peer-offline`: Peer offline."
         "413":
           content:
             application/problem+json:
@@ -3949,7 +4086,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -3958,7 +4095,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -3967,7 +4104,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "422":
           content:
             application/problem+json:
@@ -3976,7 +4113,7 @@ paths:
                   $ref: "#/components/examples/yourself"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`yourself`: That is yourself."
+          description: "`yourself`: Cannot target yourself."
         "429":
           content:
             application/problem+json:
@@ -3994,7 +4131,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -4003,7 +4140,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -4012,22 +4149,24 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Request an introduction to an online peer
       tags:
       - introductions
   /api/v1/messages:
     get:
-      description: "Reading takes nothing away: acknowledge what was read. 'after'\
-        \ is for the pages of one look; the next look starts at the beginning."
+      description: "Oldest first. Messages stay in the inbox until you acknowledge\
+        \ them. Use `after` only for paging, and start each new check without it."
       operationId: listMessages
       parameters:
-      - description: The 'next' of the page before.
+      - description: The `next` cursor of the previous page.
         in: query
         name: after
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -4056,9 +4195,8 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
         "401":
           content:
             application/problem+json:
@@ -4069,8 +4207,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -4088,7 +4225,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -4097,7 +4234,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -4106,7 +4243,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -4115,7 +4252,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -4133,7 +4270,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -4142,7 +4279,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -4151,13 +4288,14 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
-      summary: "One's inbox, oldest first"
+          description: "`store-unavailable`: Store unavailable."
+      summary: List your messages
       tags:
       - messages
     post:
-      description: Kept while the receiver is offline; in the order of sending for
-        each sender. inbox-full when 1000 wait already.
+      description: "The recipient may be offline. Messages from one sender arrive\
+        \ in order. Fails with `inbox-full` if the recipient has 1,000 unacknowledged\
+        \ messages."
       operationId: sendMessage
       requestBody:
         content:
@@ -4169,7 +4307,7 @@ paths:
                   text: hello ann
                   to: ann
               repeatable:
-                summary: One that may be sent again
+                summary: "With an id, so that a retry is safe"
                 value:
                   id: m-1
                   text: hello ann
@@ -4183,13 +4321,13 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/SentMessage"
-          description: It was stored before.
+          description: A message with this id was already stored.
         "201":
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/SentMessage"
-          description: Stored.
+          description: The message was stored.
         "400":
           content:
             application/problem+json:
@@ -4210,11 +4348,10 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name. `empty-message`:\
-            \ The message is empty. `message-too-long`: The message is too long."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name. `empty-message`: Empty message.\
+            \ `message-too-long`: Message too long."
         "401":
           content:
             application/problem+json:
@@ -4225,8 +4362,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -4237,8 +4373,7 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `blocked`: The other side does\
-            \ not want to hear from you."
+          description: "`not-allowed`: Not allowed. `blocked`: Blocked by the recipient."
         "404":
           content:
             application/problem+json:
@@ -4247,7 +4382,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -4256,7 +4391,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -4265,7 +4400,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "409":
           content:
             application/problem+json:
@@ -4276,8 +4411,8 @@ paths:
                   $ref: "#/components/examples/message-id-used"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`inbox-full`: The inbox is full. `message-id-used`: The id\
-            \ belongs to another message."
+          description: "`inbox-full`: Inbox full. `message-id-used`: Message id already\
+            \ used."
         "413":
           content:
             application/problem+json:
@@ -4286,7 +4421,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -4295,7 +4430,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -4304,7 +4439,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "422":
           content:
             application/problem+json:
@@ -4313,7 +4448,7 @@ paths:
                   $ref: "#/components/examples/yourself"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`yourself`: That is yourself."
+          description: "`yourself`: Cannot target yourself."
         "429":
           content:
             application/problem+json:
@@ -4331,7 +4466,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -4340,7 +4475,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -4349,20 +4484,20 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Send a message to one
+          description: "`store-unavailable`: Store unavailable."
+      summary: Send a direct message
       tags:
       - messages
   /api/v1/messages/acknowledgements:
     post:
-      description: They are forgotten then. Repeating it does no harm.
+      description: Deletes the messages from your inbox. Safe to repeat.
       operationId: acknowledgeMessages
       requestBody:
         content:
           application/json:
             examples:
               read:
-                summary: Two that have been read
+                summary: Acknowledge two messages
                 value:
                   ids:
                   - 1790000000000-00c0ffee00
@@ -4391,10 +4526,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter."
         "401":
           content:
             application/problem+json:
@@ -4405,8 +4539,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -4424,7 +4557,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -4433,7 +4566,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -4442,7 +4575,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "413":
           content:
             application/problem+json:
@@ -4451,7 +4584,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -4460,7 +4593,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -4469,7 +4602,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -4487,7 +4620,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -4496,7 +4629,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -4505,14 +4638,14 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
-      summary: Say that messages have been read
+          description: "`store-unavailable`: Store unavailable."
+      summary: Acknowledge messages
       tags:
       - messages
   /api/v1/offers:
     delete:
-      description: "One's own; an operator says whose. Without a name, all of the\
-        \ owner's names for the content. offer-not-found when there was none."
+      description: Withdraws one of your offers. The operator can withdraw any offer
+        by naming its `owner`. Fails with `offer-not-found` if nothing matches.
       operationId: withdrawOffer
       parameters:
       - example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
@@ -4521,21 +4654,34 @@ paths:
         required: true
         schema:
           type: string
-          description: "ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT."
-      - description: The file's name.
-        example: hello.txt
+          description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
+            \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
+            \ 65,536 non-empty chunks."
+          pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
+      - description: The file name. Omit it to withdraw all of the owner's offers
+          of this content.
         in: query
         name: name
         required: false
         schema:
           type: string
-      - description: For operators.
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^\\.\\.?$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\u3164\\\
+              uFFA0]*$"
+          pattern: "^[^/\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - description: The offer's owner; required with the operator token.
         in: query
         name: owner
         required: false
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "204":
           description: No Content
@@ -4555,10 +4701,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `bad-content-id`: This is no content id. `name-invalid`:\
-            \ This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `bad-content-id`: Invalid\
+            \ content id. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -4569,8 +4714,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -4588,7 +4732,7 @@ paths:
                   $ref: "#/components/examples/offer-not-found"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`offer-not-found`: No such offer."
+          description: "`offer-not-found`: Offer not found."
         "406":
           content:
             application/problem+json:
@@ -4597,7 +4741,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -4606,7 +4750,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -4615,7 +4759,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -4633,7 +4777,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -4642,7 +4786,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -4651,19 +4795,19 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Withdraw an offer
       tags:
       - offers
     get:
-      description: "By name in lower case, then owner, then content; of those found\
-        \ by words, all that have the first one come before those that have longer\
-        \ ones in its place. A page that was asked for online=true or false may be\
-        \ short although more follows: go by 'next' alone."
+      description: "Sorted by lower-case name, then owner, then content id. In a search,\
+        \ exact matches of the first word come before prefix matches. With `online`,\
+        \ a page may be short although more follow: continue until `next` is null."
       operationId: listOffers
       parameters:
-      - description: "Words: each must begin some word of the name. Case and punctuation\
-          \ do not matter."
+      - description: "Up to 16 search words. Each must match the start of a word in\
+          \ the name, or any part of text in a script without spaces, such as Chinese.\
+          \ Case, accents and punctuation are ignored."
         example: hello
         in: query
         name: q
@@ -4672,21 +4816,32 @@ paths:
           type: string
           maxLength: 255
           minLength: 0
-      - description: "The file's whole name, as it was offered: case counts, and so\
-          \ does every other character."
-        example: hello.txt
+          not:
+            type: string
+            pattern: "^\\s*[^\\p{L}\\p{N}\\s][^\\p{L}\\p{N}]*$"
+      - description: The exact file name (case-sensitive).
         in: query
         name: name
         required: false
         schema:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^\\.\\.?$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\u3164\\\
+              uFFA0]*$"
+          pattern: "^[^/\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - in: query
         name: owner
         required: false
         schema:
           type: string
-          description: A name; case does not matter.
-      - description: Bytes.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - description: Minimum size in bytes.
         in: query
         name: minSize
         required: false
@@ -4694,7 +4849,7 @@ paths:
           type: integer
           format: int64
           minimum: 0
-      - description: Bytes.
+      - description: Maximum size in bytes.
         in: query
         name: maxSize
         required: false
@@ -4702,18 +4857,20 @@ paths:
           type: integer
           format: int64
           minimum: 0
-      - description: "Only those of owners online, or only those of owners offline."
+      - description: Filter by whether the owner is online.
         in: query
         name: online
         required: false
         schema:
           type: boolean
-      - description: The 'next' of the page before.
+      - description: The `next` cursor of the previous page.
         in: query
         name: after
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -4744,9 +4901,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
         "401":
           content:
             application/problem+json:
@@ -4757,8 +4914,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "406":
           content:
             application/problem+json:
@@ -4767,7 +4923,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -4776,7 +4932,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -4785,7 +4941,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -4803,7 +4959,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -4812,7 +4968,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -4821,7 +4977,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -4829,10 +4985,9 @@ paths:
       tags:
       - offers
     post:
-      description: "One or many, all or none: a wrong entry (validation-failed, bad-content-id)\
-        \ refuses them all. Offering the same content under the same name again changes\
-        \ nothing and says already-offered. A name without a key may offer, but is\
-        \ never a source."
+      description: "Offers up to 1,000 files. If any entry is invalid, none is offered.\
+        \ Repeating an offer changes nothing and returns `already-offered`. A peer\
+        \ without a key can offer files, but is never listed as a source."
       operationId: offer
       requestBody:
         content:
@@ -4870,10 +5025,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `bad-content-id`: This is no content id."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `bad-content-id`: Invalid content id."
         "401":
           content:
             application/problem+json:
@@ -4884,8 +5038,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -4903,7 +5056,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -4912,7 +5065,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -4921,7 +5074,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "413":
           content:
             application/problem+json:
@@ -4930,7 +5083,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -4939,7 +5092,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -4948,7 +5101,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -4966,7 +5119,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -4975,7 +5128,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -4984,7 +5137,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Offer files
       tags:
       - offers
@@ -5006,12 +5159,19 @@ paths:
         required: false
         schema:
           type: string
+          not:
+            type: string
+            pattern: "[PT]$"
+          pattern: "^([0-2]?[0-9]{1,9}|P([0-9]{1,4}D)?(T([0-9]{1,5}H)?([0-9]{1,7}M)?([0-9]{1,9}(\\\
+            .[0-9]{1,9})?S)?)?)$"
       - description: The `next` cursor of the previous page.
         in: query
         name: after
         required: false
         schema:
           type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
       - in: query
         name: limit
         required: false
@@ -5040,9 +5200,8 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
         "401":
           content:
             application/problem+json:
@@ -5053,8 +5212,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "406":
           content:
             application/problem+json:
@@ -5063,7 +5221,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -5072,7 +5230,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -5081,7 +5239,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -5099,7 +5257,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -5108,7 +5266,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -5117,7 +5275,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -5135,12 +5293,11 @@ paths:
           application/json:
             examples:
               keyless:
-                summary: A name that may read and talk
+                summary: Without a key (can browse and send messages)
                 value:
                   name: ben
               withKey:
-                summary: The form of a name with a key; nonce and signature must be
-                  real ones
+                summary: With a key (replace the nonce and signature)
                 value:
                   key: 11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo
                   name: ann
@@ -5186,12 +5343,11 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name. `challenge-invalid`:\
-            \ The nonce is none of this tracker's. `challenge-expired`: The nonce\
-            \ has expired. `challenge-used`: The nonce was used before."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name. `challenge-invalid`: Invalid\
+            \ nonce. `challenge-expired`: Nonce expired. `challenge-used`: Nonce already\
+            \ used."
         "401":
           content:
             application/problem+json:
@@ -5202,8 +5358,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -5218,9 +5373,9 @@ paths:
                   $ref: "#/components/examples/join-secret-wrong"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`bad-signature`: The signature does not fit. `join-secret-required`:\
-            \ Joining this tracker needs its join secret. `join-secret-wrong`: The\
-            \ join secret is wrong. `banned`: This name is banned."
+          description: "`bad-signature`: Invalid signature. `join-secret-required`:\
+            \ Join secret required. `join-secret-wrong`: Wrong join secret. `banned`:\
+            \ Name banned."
         "406":
           content:
             application/problem+json:
@@ -5229,7 +5384,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -5238,7 +5393,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "409":
           content:
             application/problem+json:
@@ -5247,7 +5402,7 @@ paths:
                   $ref: "#/components/examples/name-taken"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`name-taken`: The name is taken."
+          description: "`name-taken`: Name already taken."
         "413":
           content:
             application/problem+json:
@@ -5256,7 +5411,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -5265,7 +5420,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -5274,7 +5429,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -5292,7 +5447,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -5301,7 +5456,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -5310,7 +5465,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -5330,7 +5485,11 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "204":
           description: No Content
@@ -5346,9 +5505,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here. `name-invalid`:\
-            \ This cannot be a name."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -5359,8 +5517,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -5378,7 +5535,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -5387,7 +5544,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -5396,7 +5553,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -5405,7 +5562,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -5423,7 +5580,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -5432,7 +5589,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -5441,7 +5598,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Deregister a name
       tags:
       - peers
@@ -5454,7 +5611,11 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "200":
           content:
@@ -5474,9 +5635,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here. `name-invalid`:\
-            \ This cannot be a name."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -5487,8 +5647,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "404":
           content:
             application/problem+json:
@@ -5497,7 +5656,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -5506,7 +5665,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -5515,7 +5674,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -5524,7 +5683,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -5542,7 +5701,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -5551,7 +5710,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -5560,7 +5719,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security:
       - token: []
       - {}
@@ -5578,13 +5737,17 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       requestBody:
         content:
           application/json:
             examples:
               ports:
-                summary: Other ports
+                summary: Change both ports
                 value:
                   tcpPort: 55001
                   udpPort: 55001
@@ -5614,10 +5777,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -5628,8 +5790,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -5640,7 +5801,7 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -5649,7 +5810,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -5658,7 +5819,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -5667,7 +5828,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "413":
           content:
             application/problem+json:
@@ -5676,7 +5837,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -5685,7 +5846,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -5694,7 +5855,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "422":
           content:
             application/problem+json:
@@ -5703,7 +5864,7 @@ paths:
                   $ref: "#/components/examples/host-not-verified"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`host-not-verified`: The peer was not found at that address."
+          description: "`host-not-verified`: Address not verified."
         "429":
           content:
             application/problem+json:
@@ -5721,7 +5882,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -5730,7 +5891,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -5739,7 +5900,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Change your ports and host
       tags:
       - peers
@@ -5756,7 +5917,11 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       requestBody:
         content:
           application/json:
@@ -5791,10 +5956,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -5805,8 +5969,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -5817,7 +5980,7 @@ paths:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `no-key`: This name has no key."
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -5826,7 +5989,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -5835,7 +5998,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -5844,7 +6007,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "413":
           content:
             application/problem+json:
@@ -5853,7 +6016,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -5862,7 +6025,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -5871,7 +6034,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -5889,7 +6052,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -5898,7 +6061,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -5907,7 +6070,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Advertise more of your IP addresses
       tags:
       - peers
@@ -5923,13 +6086,17 @@ paths:
         required: true
         schema:
           type: string
-          description: A name; case does not matter.
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       requestBody:
         content:
           application/json:
             examples:
               alive:
-                summary: Still here
+                summary: Renew the lease
                 value:
                   epoch: 1
                   sequence: 1
@@ -5958,10 +6125,9 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
         "401":
           content:
             application/problem+json:
@@ -5972,8 +6138,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -5991,7 +6156,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -6000,7 +6165,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -6009,7 +6174,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "413":
           content:
             application/problem+json:
@@ -6018,7 +6183,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -6027,7 +6192,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -6036,7 +6201,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -6054,7 +6219,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -6063,7 +6228,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -6072,7 +6237,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Renew your lease
       tags:
       - peers
@@ -6087,7 +6252,7 @@ paths:
           application/json:
             examples:
               form:
-                summary: The form; nonce and signature must be real ones
+                summary: Template (replace the nonce and signature)
                 value:
                   name: ann
                   nonce: AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
@@ -6126,12 +6291,11 @@ paths:
                   $ref: "#/components/examples/validation-failed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: A value is not allowed. `malformed-request`:\
-            \ The request cannot be read. `unknown-field`: The request has a field\
-            \ that means nothing here. `unknown-parameter`: The request has a parameter\
-            \ that means nothing here. `name-invalid`: This cannot be a name. `challenge-invalid`:\
-            \ The nonce is none of this tracker's. `challenge-expired`: The nonce\
-            \ has expired. `challenge-used`: The nonce was used before."
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name. `challenge-invalid`: Invalid\
+            \ nonce. `challenge-expired`: Nonce expired. `challenge-used`: Nonce already\
+            \ used."
         "403":
           content:
             application/problem+json:
@@ -6144,8 +6308,8 @@ paths:
                   $ref: "#/components/examples/no-key"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`bad-signature`: The signature does not fit. `banned`: This\
-            \ name is banned. `no-key`: This name has no key."
+          description: "`bad-signature`: Invalid signature. `banned`: Name banned.\
+            \ `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -6154,7 +6318,7 @@ paths:
                   $ref: "#/components/examples/unknown-peer"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: No such peer."
+          description: "`unknown-peer`: Peer not found."
         "406":
           content:
             application/problem+json:
@@ -6163,7 +6327,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "408":
           content:
             application/problem+json:
@@ -6172,7 +6336,7 @@ paths:
                   $ref: "#/components/examples/too-slow"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: The request came too slowly."
+          description: "`too-slow`: Request timeout."
         "413":
           content:
             application/problem+json:
@@ -6181,7 +6345,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "415":
           content:
             application/problem+json:
@@ -6190,7 +6354,7 @@ paths:
                   $ref: "#/components/examples/unsupported-media-type"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: The request's form is not understood."
+          description: "`unsupported-media-type`: Unsupported media type."
         "421":
           content:
             application/problem+json:
@@ -6199,7 +6363,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -6217,7 +6381,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -6226,7 +6390,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -6235,7 +6399,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security: []
       summary: Sign in with a registered key
       tags:
@@ -6258,8 +6422,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter."
         "401":
           content:
             application/problem+json:
@@ -6270,8 +6434,7 @@ paths:
                   $ref: "#/components/examples/token-expired"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: The token\
-            \ has expired."
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
         "403":
           content:
             application/problem+json:
@@ -6289,7 +6452,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -6298,7 +6461,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -6307,7 +6470,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -6325,7 +6488,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -6334,7 +6497,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -6343,7 +6506,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       summary: Sign out
       tags:
       - sessions
@@ -6368,8 +6531,8 @@ paths:
                   $ref: "#/components/examples/unknown-parameter"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: The request cannot be read. `unknown-parameter`:\
-            \ The request has a parameter that means nothing here."
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter."
         "406":
           content:
             application/problem+json:
@@ -6378,7 +6541,7 @@ paths:
                   $ref: "#/components/examples/not-acceptable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: The answer exists in another form only."
+          description: "`not-acceptable`: Not acceptable."
         "413":
           content:
             application/problem+json:
@@ -6387,7 +6550,7 @@ paths:
                   $ref: "#/components/examples/too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`too-large`: The request is too large."
+          description: "`too-large`: Request too large."
         "421":
           content:
             application/problem+json:
@@ -6396,7 +6559,7 @@ paths:
                   $ref: "#/components/examples/wrong-host"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: The request is for another host."
+          description: "`wrong-host`: Host name not allowed."
         "429":
           content:
             application/problem+json:
@@ -6414,7 +6577,7 @@ paths:
                   $ref: "#/components/examples/headers-too-large"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: The request's headers are too large."
+          description: "`headers-too-large`: Request headers too large."
         "500":
           content:
             application/problem+json:
@@ -6423,7 +6586,7 @@ paths:
                   $ref: "#/components/examples/internal"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`internal`: The tracker has a fault."
+          description: "`internal`: Internal error."
         "503":
           content:
             application/problem+json:
@@ -6432,7 +6595,7 @@ paths:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: The tracker's store does not answer."
+          description: "`store-unavailable`: Store unavailable."
       security: []
       summary: Get information about the tracker
       tags:
@@ -6440,238 +6603,229 @@ paths:
 components:
   examples:
     already-blocked:
-      summary: This name is blocked already
+      summary: Name already blocked
       value:
         code: already-blocked
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 409
-        title: This name is blocked already
+        title: Name already blocked
         type: urn:fileswarm:problem:already-blocked
     artifact-not-found:
-      summary: No such artifact
+      summary: Artifact not found
       value:
         code: artifact-not-found
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 404
-        title: No such artifact
+        title: Artifact not found
         type: urn:fileswarm:problem:artifact-not-found
     bad-content-id:
-      summary: This is no content id
+      summary: Invalid content id
       value:
         code: bad-content-id
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: This is no content id
+        title: Invalid content id
         type: urn:fileswarm:problem:bad-content-id
     bad-signature:
-      summary: The signature does not fit
+      summary: Invalid signature
       value:
         code: bad-signature
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 403
-        title: The signature does not fit
+        title: Invalid signature
         type: urn:fileswarm:problem:bad-signature
     banned:
-      summary: This name is banned
+      summary: Name banned
       value:
         code: banned
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 403
-        title: This name is banned
+        title: Name banned
         type: urn:fileswarm:problem:banned
     blocked:
-      summary: The other side does not want to hear from you
+      summary: Blocked by the recipient
       value:
         code: blocked
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 403
-        title: The other side does not want to hear from you
+        title: Blocked by the recipient
         type: urn:fileswarm:problem:blocked
     challenge-expired:
-      summary: The nonce has expired
+      summary: Nonce expired
       value:
         code: challenge-expired
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The nonce has expired
+        title: Nonce expired
         type: urn:fileswarm:problem:challenge-expired
     challenge-invalid:
-      summary: The nonce is none of this tracker's
+      summary: Invalid nonce
       value:
         code: challenge-invalid
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The nonce is none of this tracker's
+        title: Invalid nonce
         type: urn:fileswarm:problem:challenge-invalid
     challenge-used:
-      summary: The nonce was used before
+      summary: Nonce already used
       value:
         code: challenge-used
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The nonce was used before
+        title: Nonce already used
         type: urn:fileswarm:problem:challenge-used
     content-not-found:
-      summary: No such content
+      summary: Content not found
       value:
         code: content-not-found
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 404
-        title: No such content
+        title: Content not found
         type: urn:fileswarm:problem:content-not-found
     empty-message:
-      summary: The message is empty
+      summary: Empty message
       value:
         code: empty-message
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The message is empty
+        title: Empty message
         type: urn:fileswarm:problem:empty-message
     headers-too-large:
-      summary: The request's headers are too large
+      summary: Request headers too large
       value:
         code: headers-too-large
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 431
-        title: The request's headers are too large
+        title: Request headers too large
         type: urn:fileswarm:problem:headers-too-large
     host-not-verified:
-      summary: The peer was not found at that address
+      summary: Address not verified
       value:
         code: host-not-verified
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 422
-        title: The peer was not found at that address
+        title: Address not verified
         type: urn:fileswarm:problem:host-not-verified
     inbox-full:
-      summary: The inbox is full
+      summary: Inbox full
       value:
         code: inbox-full
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 409
-        title: The inbox is full
+        title: Inbox full
         type: urn:fileswarm:problem:inbox-full
     internal:
-      summary: The tracker has a fault
+      summary: Internal error
       value:
         code: internal
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 500
-        title: The tracker has a fault
+        title: Internal error
         type: urn:fileswarm:problem:internal
     join-secret-required:
-      summary: Joining this tracker needs its join secret
+      summary: Join secret required
       value:
         code: join-secret-required
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 403
-        title: Joining this tracker needs its join secret
+        title: Join secret required
         type: urn:fileswarm:problem:join-secret-required
     join-secret-wrong:
-      summary: The join secret is wrong
+      summary: Wrong join secret
       value:
         code: join-secret-wrong
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 403
-        title: The join secret is wrong
+        title: Wrong join secret
         type: urn:fileswarm:problem:join-secret-wrong
     malformed-request:
-      summary: The request cannot be read
+      summary: Malformed request
       value:
         code: malformed-request
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The request cannot be read
+        title: Malformed request
         type: urn:fileswarm:problem:malformed-request
     message-id-used:
-      summary: The id belongs to another message
+      summary: Message id already used
       value:
         code: message-id-used
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 409
-        title: The id belongs to another message
+        title: Message id already used
         type: urn:fileswarm:problem:message-id-used
     message-too-long:
-      summary: The message is too long
+      summary: Message too long
       value:
         code: message-too-long
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The message is too long
+        title: Message too long
         type: urn:fileswarm:problem:message-too-long
-    method-not-allowed:
-      summary: This method does not work here
-      value:
-        code: method-not-allowed
-        detail: "What happened, why, and what to try."
-        instance: /api/v1/...
-        status: 405
-        title: This method does not work here
-        type: urn:fileswarm:problem:method-not-allowed
     name-invalid:
-      summary: This cannot be a name
+      summary: Invalid name
       value:
         code: name-invalid
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: This cannot be a name
+        title: Invalid name
         type: urn:fileswarm:problem:name-invalid
     name-taken:
-      summary: The name is taken
+      summary: Name already taken
       value:
         code: name-taken
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 409
-        title: The name is taken
+        title: Name already taken
         type: urn:fileswarm:problem:name-taken
     no-key:
-      summary: This name has no key
+      summary: Key required
       value:
         code: no-key
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 403
-        title: This name has no key
+        title: Key required
         type: urn:fileswarm:problem:no-key
     no-such-chunk:
-      summary: The content has no such chunk
+      summary: Chunk not found
       value:
         code: no-such-chunk
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The content has no such chunk
+        title: Chunk not found
         type: urn:fileswarm:problem:no-such-chunk
     not-acceptable:
-      summary: The answer exists in another form only
+      summary: Not acceptable
       value:
         code: not-acceptable
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 406
-        title: The answer exists in another form only
+        title: Not acceptable
         type: urn:fileswarm:problem:not-acceptable
     not-allowed:
       summary: Not allowed
@@ -6683,23 +6837,14 @@ components:
         title: Not allowed
         type: urn:fileswarm:problem:not-allowed
     not-blocked:
-      summary: This name is not blocked
+      summary: Name not blocked
       value:
         code: not-blocked
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 404
-        title: This name is not blocked
+        title: Name not blocked
         type: urn:fileswarm:problem:not-blocked
-    not-found:
-      summary: There is nothing here
-      value:
-        code: not-found
-        detail: "What happened, why, and what to try."
-        instance: /api/v1/...
-        status: 404
-        title: There is nothing here
-        type: urn:fileswarm:problem:not-found
     not-signed-in:
       summary: Not signed in
       value:
@@ -6710,58 +6855,58 @@ components:
         title: Not signed in
         type: urn:fileswarm:problem:not-signed-in
     offer-not-found:
-      summary: No such offer
+      summary: Offer not found
       value:
         code: offer-not-found
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 404
-        title: No such offer
+        title: Offer not found
         type: urn:fileswarm:problem:offer-not-found
     peer-offline:
-      summary: The peer is offline
+      summary: Peer offline
       value:
         code: peer-offline
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 409
-        title: The peer is offline
+        title: Peer offline
         type: urn:fileswarm:problem:peer-offline
     store-unavailable:
-      summary: The tracker's store does not answer
+      summary: Store unavailable
       value:
         code: store-unavailable
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 503
-        title: The tracker's store does not answer
+        title: Store unavailable
         type: urn:fileswarm:problem:store-unavailable
     tag-not-found:
-      summary: No such tag
+      summary: Tag not found
       value:
         code: tag-not-found
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 404
-        title: No such tag
+        title: Tag not found
         type: urn:fileswarm:problem:tag-not-found
     token-expired:
-      summary: The token has expired
+      summary: Token expired
       value:
         code: token-expired
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 401
-        title: The token has expired
+        title: Token expired
         type: urn:fileswarm:problem:token-expired
     too-large:
-      summary: The request is too large
+      summary: Request too large
       value:
         code: too-large
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 413
-        title: The request is too large
+        title: Request too large
         type: urn:fileswarm:problem:too-large
     too-many:
       summary: Too many requests
@@ -6773,76 +6918,76 @@ components:
         title: Too many requests
         type: urn:fileswarm:problem:too-many
     too-slow:
-      summary: The request came too slowly
+      summary: Request timeout
       value:
         code: too-slow
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 408
-        title: The request came too slowly
+        title: Request timeout
         type: urn:fileswarm:problem:too-slow
     unknown-field:
-      summary: The request has a field that means nothing here
+      summary: Unknown field
       value:
         code: unknown-field
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The request has a field that means nothing here
+        title: Unknown field
         type: urn:fileswarm:problem:unknown-field
     unknown-parameter:
-      summary: The request has a parameter that means nothing here
+      summary: Unknown parameter
       value:
         code: unknown-parameter
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: The request has a parameter that means nothing here
+        title: Unknown parameter
         type: urn:fileswarm:problem:unknown-parameter
     unknown-peer:
-      summary: No such peer
+      summary: Peer not found
       value:
         code: unknown-peer
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 404
-        title: No such peer
+        title: Peer not found
         type: urn:fileswarm:problem:unknown-peer
     unsupported-media-type:
-      summary: The request's form is not understood
+      summary: Unsupported media type
       value:
         code: unsupported-media-type
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 415
-        title: The request's form is not understood
+        title: Unsupported media type
         type: urn:fileswarm:problem:unsupported-media-type
     validation-failed:
-      summary: A value is not allowed
+      summary: Invalid value
       value:
         code: validation-failed
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 400
-        title: A value is not allowed
+        title: Invalid value
         type: urn:fileswarm:problem:validation-failed
     version-conflict:
-      summary: The version number or tag counter has been used
+      summary: Version number or tag counter already used
       value:
         code: version-conflict
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 409
-        title: The version number or tag counter has been used
+        title: Version number or tag counter already used
         type: urn:fileswarm:problem:version-conflict
     version-not-found:
-      summary: No such version
+      summary: Version not found
       value:
         code: version-not-found
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 404
-        title: No such version
+        title: Version not found
         type: urn:fileswarm:problem:version-not-found
     version-tagged:
       summary: A tag points to the version
@@ -6854,22 +6999,22 @@ components:
         title: A tag points to the version
         type: urn:fileswarm:problem:version-tagged
     wrong-host:
-      summary: The request is for another host
+      summary: Host name not allowed
       value:
         code: wrong-host
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 421
-        title: The request is for another host
+        title: Host name not allowed
         type: urn:fileswarm:problem:wrong-host
     yourself:
-      summary: That is yourself
+      summary: Cannot target yourself
       value:
         code: yourself
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
         status: 422
-        title: That is yourself
+        title: Cannot target yourself
         type: urn:fileswarm:problem:yourself
   schemas:
     AcknowledgementRequest:
@@ -6878,8 +7023,8 @@ components:
       properties:
         ids:
           type: array
-          description: Ids of messages in the inbox; those that are not there do no
-            harm.
+          description: Ids of the messages to delete from the inbox. Unknown ids are
+            ignored.
           items:
             type: string
             maxLength: 64
@@ -6893,45 +7038,85 @@ components:
       additionalProperties: false
       properties:
         host:
-          type: string
+          type:
+          - string
+          - "null"
           description: A host name or IP address to advertise until the next sign-in.
             The tracker verifies it by connecting to the TCP port and checking the
             key. Empty to clear; omit to keep.
           maxLength: 253
           minLength: 0
         tcpPort:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int32
           description: "1024 to 65535, or 0 for none. Omit to keep the current port."
+          maximum: 65535
+          minimum: 0
+          not:
+            type: integer
+            maximum: 1023
+            minimum: 1
         udpPort:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int32
           description: "1024 to 65535, or 0 for none. Omit to keep the current port."
+          maximum: 65535
+          minimum: 0
+          not:
+            type: integer
+            maximum: 1023
+            minimum: 1
     Announcement:
       type: object
       additionalProperties: false
-      description: "Exactly one of map, complete and gone."
+      description: "Set exactly one of `map`, `complete` and `gone`."
+      oneOf:
+      - additionalProperties: true
+        properties:
+          map:
+            type: string
+        required:
+        - map
+      - additionalProperties: true
+        properties:
+          complete:
+            const: true
+        required:
+        - complete
+      - additionalProperties: true
+        properties:
+          gone:
+            const: true
+        required:
+        - gone
       properties:
         complete:
           type:
           - boolean
           - "null"
-          description: "true: all chunks are held."
+          description: True if the peer holds all chunks.
           example: true
         content:
           type: string
           example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
+          pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
         gone:
           type:
           - boolean
           - "null"
-          description: "true: none is held any more."
+          description: True if the peer no longer holds any chunk.
         map:
           type:
           - string
           - "null"
-          description: "Which chunks are held, in base64url: chunk i is bit 7 - i\
-            \ % 8 of byte i / 8, spare bits are 0."
+          description: "Bitmap of the chunks held, in base64url. Chunk i is bit 7\
+            \ - i % 8 of byte i / 8. Its length must match the chunk count, and spare\
+            \ bits must be 0."
+          pattern: "^[A-Za-z0-9_-]*={0,2}$"
       required:
       - content
     AnnouncementRequest:
@@ -6947,18 +7132,20 @@ components:
         epoch:
           type: integer
           format: int64
-          description: Higher than any before in each run of the peer; the time of
-            its start will do.
+          description: Must increase each time the peer starts. The start time is
+            a good choice.
           example: 1790000000000
           minimum: 0
         full:
-          type: boolean
-          description: The peer holds nothing but what it announced with this epoch;
-            what it announced with earlier ones is forgotten.
+          type:
+          - boolean
+          - "null"
+          description: "If true, the tracker discards all announcements from earlier\
+            \ epochs."
         sequence:
           type: integer
           format: int64
-          description: Rises with each request of an epoch.
+          description: Must increase with each request within an epoch.
           example: 1
           minimum: 0
       required:
@@ -7021,24 +7208,23 @@ components:
       properties:
         id:
           type: string
-          description: "The sender's, or one the tracker made."
+          description: "The sender's id, or one that the tracker generated."
         inboxesFull:
           type: integer
           format: int32
-          description: How many peers online did not get it because their inbox is
-            full.
+          description: Number of online peers skipped because their inbox is full.
         recipients:
           type: integer
           format: int32
-          description: Into how many inboxes it came.
+          description: Number of inboxes that received the message.
         sentAt:
           type: string
           format: date-time
         withheld:
           type: integer
           format: int32
-          description: How many peers online did not get it because they have blocked
-            the sender.
+          description: Number of online peers skipped because they have blocked the
+            sender.
       required:
       - id
       - inboxesFull
@@ -7050,13 +7236,21 @@ components:
       additionalProperties: false
       properties:
         id:
-          type: string
-          description: "Made by the sender. The same sender repeating it within a\
-            \ day is answered 200 and sends nothing again, so that a retry is safe."
-          pattern: "[A-Za-z0-9._-]{1,64}"
+          type:
+          - string
+          - "null"
+          description: An idempotency key chosen by the sender. Repeating it within
+            24 hours returns 200 and sends nothing.
+          pattern: "^[A-Za-z0-9._-]{1,64}$"
         text:
           type: string
-          description: "1 to 4096 characters (code points), not only white space."
+          description: "1 to 4,096 characters (code points), at least one of them\
+            \ visible."
+          maxLength: 4096
+          not:
+            type: string
+            pattern: "^[\\p{Z}\\p{Cc}\\p{Cf}]*$"
+          pattern: "^[^\\x00]+$"
       required:
       - text
     Challenge:
@@ -7081,6 +7275,10 @@ components:
         name:
           type: string
           example: ann
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
         purpose:
           type: string
           enum:
@@ -7095,7 +7293,7 @@ components:
         chunkSize:
           type: integer
           format: int64
-          description: Bytes of the largest chunk.
+          description: Size of the largest chunk in bytes.
           example: 9
         chunks:
           type: integer
@@ -7104,29 +7302,28 @@ components:
         completeHolders:
           type: integer
           format: int32
-          description: Peers online that hold all chunks.
+          description: Number of online peers that hold all chunks.
         content:
           type: string
           example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
         holders:
           type: integer
           format: int32
-          description: Peers online that hold one or more chunks.
+          description: Number of online peers that hold at least one chunk.
         names:
           type: array
-          description: "File names it is offered under, 20 at most. The one that it\
-            \ was offered under first comes first: who offers it later has no say\
-            \ in what it is called."
+          description: "Up to 20 file names under which it is offered, oldest offer\
+            \ first."
           items:
             type: string
         offers:
           type: integer
           format: int64
-          description: By owners online or not.
+          description: "Number of offers, including those of offline owners."
         size:
           type: integer
           format: int64
-          description: Bytes.
+          description: Size in bytes.
           example: 9
       required:
       - chunkSize
@@ -7235,15 +7432,21 @@ components:
       - tableVersion
       - waitingMessages
     HeartbeatRequest:
-      type: object
+      type:
+      - object
+      - "null"
       additionalProperties: false
       properties:
         epoch:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int64
           description: From the latest announcement sent. Informational only.
         sequence:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int64
           description: From the latest announcement sent. Informational only.
     Holder:
@@ -7251,7 +7454,7 @@ components:
       properties:
         addresses:
           type: array
-          description: Absent for readers that are not signed in.
+          description: Omitted unless you are signed in.
           items:
             $ref: "#/components/schemas/PeerAddress"
         complete:
@@ -7259,14 +7462,14 @@ components:
         held:
           type: integer
           format: int32
-          description: How many chunks.
+          description: Number of chunks held.
         key:
           type: string
           description: "The raw Ed25519 public key, in base64url."
         map:
           type: string
-          description: "Which chunks, in base64url: chunk i is bit 7 - i % 8 of byte\
-            \ i / 8. Absent for readers that are not signed in."
+          description: "Bitmap of the chunks held, in base64url. Chunk i is bit 7\
+            \ - i % 8 of byte i / 8. Omitted unless you are signed in."
         name:
           type: string
           example: ann
@@ -7280,16 +7483,16 @@ components:
       properties:
         available:
           type: boolean
-          description: Whether somebody online holds each of the chunks asked for.
+          description: Whether every requested chunk has an online holder.
         chunks:
           type: integer
           format: int32
-          description: How many chunks the content has.
+          description: Number of chunks in the content.
         content:
           type: string
         holders:
           type: array
-          description: By name.
+          description: Sorted by name.
           items:
             $ref: "#/components/schemas/Holder"
       required:
@@ -7303,7 +7506,7 @@ components:
         waiting:
           type: integer
           format: int64
-          description: How many messages wait.
+          description: Number of messages left in the inbox.
       required:
       - waiting
     Introduction:
@@ -7331,6 +7534,10 @@ components:
           type: string
           description: The peer to connect to.
           example: ann
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       required:
       - to
     Message:
@@ -7338,14 +7545,15 @@ components:
       properties:
         broadcast:
           type: boolean
-          description: Whether it was for everybody.
+          description: Whether the message was a broadcast.
         from:
           type: string
-          description: "The sender: whoever its token said."
+          description: The authenticated sender.
           example: ben
         id:
           type: string
-          description: "Unique in this inbox: a message that comes again has the same."
+          description: "Unique within the inbox, and the same if the message is delivered\
+            \ again."
         sentAt:
           type: string
           format: date-time
@@ -7362,17 +7570,29 @@ components:
       additionalProperties: false
       properties:
         id:
-          type: string
-          description: "Made by the sender. The same sender repeating it within a\
-            \ day is answered 200 and sends nothing again, so that a retry is safe."
-          pattern: "[A-Za-z0-9._-]{1,64}"
+          type:
+          - string
+          - "null"
+          description: An idempotency key chosen by the sender. Repeating it within
+            24 hours returns 200 and sends nothing.
+          pattern: "^[A-Za-z0-9._-]{1,64}$"
         text:
           type: string
-          description: "1 to 4096 characters (code points), not only white space."
+          description: "1 to 4,096 characters (code points), at least one of them\
+            \ visible."
+          maxLength: 4096
+          not:
+            type: string
+            pattern: "^[\\p{Z}\\p{Cc}\\p{Cf}]*$"
+          pattern: "^[^\\x00]+$"
         to:
           type: string
-          description: The receiver.
+          description: The recipient.
           example: ann
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       required:
       - text
       - to
@@ -7381,12 +7601,19 @@ components:
       additionalProperties: false
       properties:
         attributes:
-          type: object
+          type:
+          - object
+          - "null"
           additionalProperties:
             type: string
+            pattern: "^[^\\x00-\\x1F\\x7F-\\x9F]{0,256}$"
           description: "Optional signed fields: at most 8 entries, each with a key\
             \ of 1 to 32 characters from a-z, 0-9 and '-' that starts with a letter,\
             \ and a value of at most 256 characters without control characters."
+          maxProperties: 8
+          propertyNames:
+            type: string
+            pattern: "^[a-z][a-z0-9-]{0,31}$"
         counter:
           type: integer
           format: int64
@@ -7401,7 +7628,7 @@ components:
           minimum: 1
         signature:
           type: string
-          pattern: "[A-Za-z0-9_-]{86}"
+          pattern: "^[A-Za-z0-9_-]{86}$"
       required:
       - counter
       - number
@@ -7412,17 +7639,26 @@ components:
       properties:
         content:
           type: string
-          description: "ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT."
+          description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT."
           example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
+          pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
         name:
           type: string
-          description: "The file's name: 1 to 255 bytes in UTF-8, with something to\
-            \ be seen, without '/', control characters and those that turn text around."
+          description: "The file name: 1 to 255 bytes of UTF-8 with a visible character,\
+            \ and without '/', control characters or bidirectional controls."
           example: hello.txt
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^\\.\\.?$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\u3164\\\
+              uFFA0]*$"
+          pattern: "^[^/\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
         sha1:
-          type: string
-          description: "SHA-1 of the file, for older tools; nobody checks it."
-          pattern: "[0-9A-Fa-f]{40}"
+          type:
+          - string
+          - "null"
+          description: "The file's SHA-1, for older tools. It is not verified."
+          pattern: "^[0-9A-Fa-f]{40}$"
       required:
       - content
       - name
@@ -7431,13 +7667,13 @@ components:
       properties:
         addresses:
           type: array
-          description: The owner's; absent for readers that are not signed in.
+          description: The owner's addresses; omitted unless you are signed in.
           items:
             $ref: "#/components/schemas/PeerAddress"
         chunkSize:
           type: integer
           format: int64
-          description: Bytes of the largest chunk.
+          description: Size of the largest chunk in bytes.
           example: 9
         chunks:
           type: integer
@@ -7460,12 +7696,11 @@ components:
           example: ann
         sha1:
           type: string
-          description: What the owner says the SHA-1 of the file is; nobody has checked
-            it.
+          description: The file's SHA-1 as reported by the owner. It is not verified.
         size:
           type: integer
           format: int64
-          description: Bytes.
+          description: Size in bytes.
           example: 9
       required:
       - chunkSize
@@ -7493,7 +7728,7 @@ components:
       properties:
         results:
           type: array
-          description: "One for each offer sent, in its order."
+          description: "One result per offer, in request order."
           items:
             $ref: "#/components/schemas/OfferResultEntry"
       required:
@@ -7525,7 +7760,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7540,7 +7776,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7555,7 +7792,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7570,7 +7808,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7585,7 +7824,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7600,7 +7840,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7615,7 +7856,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7630,7 +7872,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7645,7 +7888,8 @@ components:
           type:
           - string
           - "null"
-          description: Send it as 'after' for what follows; null at the end.
+          description: Pass this as `after` to get the next page; null on the last
+            page.
       required:
       - items
       - next
@@ -7690,6 +7934,21 @@ components:
           format: int32
     Problem:
       type: object
+      description: "An error (RFC 9457). Besides the codes that the operations list,\
+        \ an unknown path returns `not-found`, and an unsupported method `method-not-allowed`."
+      examples:
+      - code: not-found
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 404
+        title: Not found
+        type: urn:fileswarm:problem:not-found
+      - code: method-not-allowed
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 405
+        title: Method not allowed
+        type: urn:fileswarm:problem:method-not-allowed
       properties:
         code:
           type: string
@@ -7720,15 +7979,23 @@ components:
       additionalProperties: false
       properties:
         attributes:
-          type: object
+          type:
+          - object
+          - "null"
           additionalProperties:
             type: string
+            pattern: "^[^\\x00-\\x1F\\x7F-\\x9F]{0,256}$"
           description: "Optional signed fields: at most 8 entries, each with a key\
             \ of 1 to 32 characters from a-z, 0-9 and '-' that starts with a letter,\
             \ and a value of at most 256 characters without control characters."
+          maxProperties: 8
+          propertyNames:
+            type: string
+            pattern: "^[a-z][a-z0-9-]{0,31}$"
         body:
           type: string
           description: The content id of the tree's body.
+          pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
         files:
           type: integer
           format: int64
@@ -7737,6 +8004,8 @@ components:
         message:
           type: string
           description: At most 1000 characters; may be empty.
+          maxLength: 1000
+          pattern: "^[^\\x00-\\x08\\x0B-\\x1F\\x7F-\\x9F]*$"
         number:
           type: integer
           format: int64
@@ -7745,7 +8014,7 @@ components:
           minimum: 1
         signature:
           type: string
-          pattern: "[A-Za-z0-9_-]{86}"
+          pattern: "^[A-Za-z0-9_-]{86}$"
         size:
           type: integer
           format: int64
@@ -7758,9 +8027,12 @@ components:
           type: string
           format: date-time
           description: "In UTC, with at most three decimals."
+          pattern: "^((19[7-9][0-9]|[2-9][0-9]{3})-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\\
+            .[0-9]{1,3})?Z)$"
         tree:
           type: string
           description: "'tree-' and the content id of the index, in the standard layout."
+          pattern: "^(tree-([0-9a-f]{64}-[1-9][0-9]{0,15}|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0))$"
       required:
       - body
       - files
@@ -7773,44 +8045,90 @@ components:
       - tree
     RegisterRequest:
       type: object
+      if:
+        additionalProperties: true
+        properties:
+          key:
+            type: string
+        required:
+        - key
+      then:
+        additionalProperties: true
+        properties:
+          nonce:
+            type: string
+          signature:
+            type: string
+        required:
+        - nonce
+        - signature
       additionalProperties: false
       description: A key requires a nonce and a signature. A name without a key cannot
         serve files.
       properties:
         joinSecret:
-          type: string
+          type:
+          - string
+          - "null"
           description: The secret at the end of a closed tracker's join link.
           maxLength: 128
           minLength: 0
         key:
-          type: string
+          type:
+          - string
+          - "null"
           description: "The raw 32-byte Ed25519 public key, in base64url."
           maxLength: 64
           minLength: 0
+          pattern: "^[A-Za-z0-9_-]{43}=?$"
         name:
           type: string
           description: "1 to 32 of A-Z a-z 0-9 . _ -, starting with a letter or digit."
           example: ann
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
         nonce:
-          type: string
+          type:
+          - string
+          - "null"
           description: "From POST /api/v1/challenges, for the purpose 'register'."
           maxLength: 128
           minLength: 0
         signature:
-          type: string
+          type:
+          - string
+          - "null"
           description: "Ed25519, in base64url, over these lines joined by a line feed:\
             \ 'fileswarm/1 register', the tracker's id, the name in lower case, the\
             \ nonce, the TCP port, the UDP port."
           maxLength: 128
           minLength: 0
         tcpPort:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int32
           description: 1024 to 65535; 0 or absent for none.
+          maximum: 65535
+          minimum: 0
+          not:
+            type: integer
+            maximum: 1023
+            minimum: 1
         udpPort:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int32
           description: 1024 to 65535; 0 or absent for none.
+          maximum: 65535
+          minimum: 0
+          not:
+            type: integer
+            maximum: 1023
+            minimum: 1
       required:
       - name
     SentMessage:
@@ -7818,7 +8136,7 @@ components:
       properties:
         id:
           type: string
-          description: "The sender's, or one the tracker made."
+          description: "The sender's id, or one that the tracker generated."
         sentAt:
           type: string
           format: date-time
@@ -7882,6 +8200,10 @@ components:
         name:
           type: string
           example: ann
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
         nonce:
           type: string
           description: "From POST /api/v1/challenges, for the purpose 'sign-in'."
@@ -7895,13 +8217,29 @@ components:
           maxLength: 128
           minLength: 0
         tcpPort:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int32
           description: 1024 to 65535; 0 or absent for none.
+          maximum: 65535
+          minimum: 0
+          not:
+            type: integer
+            maximum: 1023
+            minimum: 1
         udpPort:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int32
           description: 1024 to 65535; 0 or absent for none.
+          maximum: 65535
+          minimum: 0
+          not:
+            type: integer
+            maximum: 1023
+            minimum: 1
       required:
       - name
       - nonce
@@ -7937,10 +8275,17 @@ components:
       additionalProperties: false
       properties:
         attributes:
-          type: object
+          type:
+          - object
+          - "null"
           additionalProperties:
             type: string
+            pattern: "^[^\\x00-\\x1F\\x7F-\\x9F]{0,256}$"
           description: "Optional signed fields, bounded like those of a version."
+          maxProperties: 8
+          propertyNames:
+            type: string
+            pattern: "^[a-z][a-z0-9-]{0,31}$"
         counter:
           type: integer
           format: int64
@@ -7949,10 +8294,10 @@ components:
           minimum: 1
         name:
           type: string
-          pattern: "(?!v[0-9]+$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}"
+          pattern: "^(?!v[0-9]+$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
         signature:
           type: string
-          pattern: "[A-Za-z0-9_-]{86}"
+          pattern: "^[A-Za-z0-9_-]{86}$"
       required:
       - counter
       - name
@@ -8053,6 +8398,6 @@ components:
       - tree
   securitySchemes:
     token:
-      description: "The token of a session, or an operator's."
+      description: A session token or the operator token.
       scheme: bearer
       type: http

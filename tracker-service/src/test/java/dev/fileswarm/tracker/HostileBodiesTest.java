@@ -218,7 +218,7 @@ class HostileBodiesTest {
                 .post("/api/v1/" + path, body)
                 .isProblem(400, "malformed-request")
                 .names(field);
-        assertThat(answer.text("detail")).contains("twice");
+        assertThat(answer.text("detail")).contains("more than once");
     }
 
     @ParameterizedTest

@@ -93,7 +93,7 @@ class HostileRequestsTest {
         }
         Api.Answer answer = api().get("/api/v1/offers?owners=ann").isProblem(400, "unknown-parameter");
         assertThat(answer.text("detail")).contains("'owners'", "limit, maxSize, minSize, name, online, owner, q");
-        assertThat(api().get("/api/v1/tracker?x").text("detail")).contains("none");
+        assertThat(api().get("/api/v1/tracker?x").text("detail")).contains("no query parameters");
         api().get("/api/v1/offers?").is(200);
         api().get("/api/v1/offers?&limit=1&").is(200);
     }
@@ -119,7 +119,7 @@ class HostileRequestsTest {
                         .get(content + "?chunks=x")
                         .isProblem(400, "validation-failed")
                         .text("detail"))
-                .isEqualTo("chunks must be whole numbers up to 2147483647, with commas between them.");
+                .isEqualTo("chunks must be comma-separated integers up to 2147483647.");
         assertThat(ann.api()
                         .post("/api/v1/offers", "{\"offers\":7}")
                         .isProblem(400, "malformed-request")

@@ -202,7 +202,7 @@ class SlowRequestsTest {
         RawHttp.Answer answer = RawHttp.send(tracker.url(), RawHttp.request("GET", "/api/v1/tracker", headers, null));
         assertThat(answer.type()).isEqualTo("application/problem+json");
         assertThat(answer.status()).as(answer.body()).isEqualTo(431);
-        assertThat(answer.body()).contains("\"headers-too-large\"", "16 KiB and 100 lines");
+        assertThat(answer.body()).contains("\"headers-too-large\"", "16 KiB or 100 lines");
     }
 
     @Test

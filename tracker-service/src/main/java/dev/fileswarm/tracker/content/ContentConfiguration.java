@@ -11,7 +11,7 @@ class ContentConfiguration {
     @Bean
     MeterBinder contentMetrics(ContentStore contents) {
         return (MeterRegistry registry) -> Gauge.builder("fileswarm.contents", () -> count(contents))
-                .description("Contents that somebody offers or holds")
+                .description("Contents that at least one peer offers or holds")
                 .register(registry);
     }
 

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "contents", description = "What the files are: bytes, by their id, and who holds them.")
+@Tag(name = "contents", description = "File contents, identified by content id.")
 @RestController
 @RequestMapping("/api/v1/contents")
 class ContentController {
@@ -34,18 +34,19 @@ class ContentController {
 
     @Operation(
             operationId = "listContents",
-            summary = "List contents by id",
-            description = "Those that somebody offers or holds, online or not. With a prefix of 8 digits or more:"
-                    + " what an abbreviated id may mean.")
+            summary = "List contents",
+            description = "Lists the contents that any peer offers or holds, online or offline, sorted by id. Use"
+                    + " `prefix` to expand an abbreviated id.")
     @GetMapping
     Page<ContentView> list(
-            @Parameter(description = "8 hex digits or more of the id, or all of it.", example = "b283788f")
+            @Parameter(description = "The start of a content id, at least 8 hex digits.", example = "b283788f")
                     @RequestParam(required = false)
                     @Pattern(
                             regexp = "[0-9a-fA-F]{8,64}|[0-9a-fA-F]{64}-[0-9]*(-[cn]?[0-9]*)?",
-                            message = "must be 8 or more hex digits, which an id begins with")
+                            message = "must be the start of a content id, at least 8 hex digits")
                     String prefix,
-            @Parameter(description = "The 'next' of the page before.") @RequestParam(required = false) String after,
+            @Parameter(description = "The `next` cursor of the previous page.") @RequestParam(required = false)
+                    String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         String behind = Cursor.CONTENTS.key(after);
@@ -55,8 +56,8 @@ class ContentController {
 
     @Operation(
             operationId = "getContent",
-            summary = "Look a content up",
-            description = "content-not-found when nobody offers or holds it; bad-content-id when this is no id.")
+            summary = "Get a content",
+            description = "Fails with `content-not-found` if no peer offers or holds it.")
     @Fails(ErrorCode.CONTENT_NOT_FOUND)
     @GetMapping("/{content}")
     ContentView get(@Parameter(example = Examples.CONTENT) @PathVariable ContentId content, Caller caller) {

@@ -9,29 +9,36 @@ record ContentView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, example = Examples.CONTENT)
         String content,
 
-        @Schema(description = "Bytes.", requiredMode = Schema.RequiredMode.REQUIRED, example = "9")
+        @Schema(description = "Size in bytes.", requiredMode = Schema.RequiredMode.REQUIRED, example = "9")
         long size,
 
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, example = "1")
         int chunks,
 
-        @Schema(description = "Bytes of the largest chunk.", requiredMode = Schema.RequiredMode.REQUIRED, example = "9")
+        @Schema(
+                description = "Size of the largest chunk in bytes.",
+                requiredMode = Schema.RequiredMode.REQUIRED,
+                example = "9")
         long chunkSize,
 
         @Schema(
-                description =
-                        "File names it is offered under, 20 at most. The one that it was offered under first comes first:"
-                                + " who offers it later has no say in what it is called.",
+                description = "Up to 20 file names under which it is offered, oldest offer first.",
                 requiredMode = Schema.RequiredMode.REQUIRED)
         List<String> names,
 
-        @Schema(description = "By owners online or not.", requiredMode = Schema.RequiredMode.REQUIRED)
+        @Schema(
+                description = "Number of offers, including those of offline owners.",
+                requiredMode = Schema.RequiredMode.REQUIRED)
         long offers,
 
-        @Schema(description = "Peers online that hold one or more chunks.", requiredMode = Schema.RequiredMode.REQUIRED)
+        @Schema(
+                description = "Number of online peers that hold at least one chunk.",
+                requiredMode = Schema.RequiredMode.REQUIRED)
         int holders,
 
-        @Schema(description = "Peers online that hold all chunks.", requiredMode = Schema.RequiredMode.REQUIRED)
+        @Schema(
+                description = "Number of online peers that hold all chunks.",
+                requiredMode = Schema.RequiredMode.REQUIRED)
         int completeHolders) {
     static ContentView of(ContentId id, List<String> names, long offers, HolderCounts.Count count) {
         return new ContentView(

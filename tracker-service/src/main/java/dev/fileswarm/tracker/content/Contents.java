@@ -92,7 +92,7 @@ public class Contents {
     public static ProblemException notFound(ContentId id) {
         return new ProblemException(
                 ErrorCode.CONTENT_NOT_FOUND,
-                "Nobody here offers or holds " + id + ". Check the id, or wait until its owner offers it.");
+                "No peer offers or holds " + id + ". Check the id, or wait until its owner offers it.");
     }
 
     ContentView get(ContentId id, Sight reader) {

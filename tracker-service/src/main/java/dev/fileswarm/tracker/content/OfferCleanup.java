@@ -47,7 +47,7 @@ class OfferCleanup {
                     .forEach(member -> removeAll(() -> store.ofMember(member, AT_A_TIME)));
             contents.sweep(pace);
         } catch (RuntimeException e) {
-            LOG.debug("A sweep of offers failed and will be repeated", e);
+            LOG.debug("Offer cleanup failed and will be retried", e);
         }
     }
 

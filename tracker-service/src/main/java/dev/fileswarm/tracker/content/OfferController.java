@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "offers", description = "Which files there are, and who says so.")
+@Tag(name = "offers", description = "Offering and finding files by name.")
 @RestController
 @RequestMapping("/api/v1/offers")
 class OfferController {
@@ -40,10 +40,9 @@ class OfferController {
     @Operation(
             operationId = "offer",
             summary = "Offer files",
-            description =
-                    "One or many, all or none: a wrong entry (validation-failed, bad-content-id) refuses them all."
-                            + " Offering the same content under the same name again changes nothing and says already-offered."
-                            + " A name without a key may offer, but is never a source.")
+            description = "Offers up to 1,000 files. If any entry is invalid, none is offered. Repeating an offer"
+                    + " changes nothing and returns `already-offered`. A peer without a key can offer files,"
+                    + " but is never listed as a source.")
     @Fails({ErrorCode.BAD_CONTENT_ID, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER})
     @PostMapping
     OfferResult offer(@Valid @RequestBody OfferRequest request, Caller caller) {
@@ -53,30 +52,28 @@ class OfferController {
     @Operation(
             operationId = "listOffers",
             summary = "List or search offers",
-            description = "By name in lower case, then owner, then content; of those found by words, all that have the"
-                    + " first one come before those that have longer ones in its place. A page that was asked for online=true or false may be"
-                    + " short although more follows: go by 'next' alone.")
+            description = "Sorted by lower-case name, then owner, then content id. In a search, exact matches of"
+                    + " the first word come before prefix matches. With `online`, a page may be short although"
+                    + " more follow: continue until `next` is null.")
     @GetMapping
     Page<OfferView> list(
             @Parameter(
-                            description = "Words: each must begin some word of the name. Case and punctuation do not"
-                                    + " matter.")
+                            description =
+                                    "Up to 16 search words. Each must match the start of a word in the name, or any part of"
+                                            + " text in a script without spaces, such as Chinese. Case, accents and punctuation are"
+                                            + " ignored.")
                     @RequestParam(required = false)
                     @Size(max = FileName.MAX_BYTES)
                     String q,
-            @Parameter(
-                            description =
-                                    "The file's whole name, as it was offered: case counts, and so does every other"
-                                            + " character.")
-                    @RequestParam(required = false)
+            @Parameter(description = "The exact file name (case-sensitive).") @RequestParam(required = false)
                     String name,
             @RequestParam(required = false) PeerName owner,
-            @Parameter(description = "Bytes.") @RequestParam(required = false) @Min(0) Long minSize,
-            @Parameter(description = "Bytes.") @RequestParam(required = false) @Min(0) Long maxSize,
-            @Parameter(description = "Only those of owners online, or only those of owners offline.")
-                    @RequestParam(required = false)
+            @Parameter(description = "Minimum size in bytes.") @RequestParam(required = false) @Min(0) Long minSize,
+            @Parameter(description = "Maximum size in bytes.") @RequestParam(required = false) @Min(0) Long maxSize,
+            @Parameter(description = "Filter by whether the owner is online.") @RequestParam(required = false)
                     Boolean online,
-            @Parameter(description = "The 'next' of the page before.") @RequestParam(required = false) String after,
+            @Parameter(description = "The `next` cursor of the previous page.") @RequestParam(required = false)
+                    String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         OfferFilter filter = new OfferFilter(SearchWords.parse(q), wholeName(name), owner, minSize, maxSize, online);
@@ -87,16 +84,19 @@ class OfferController {
     @Operation(
             operationId = "withdrawOffer",
             summary = "Withdraw an offer",
-            description = "One's own; an operator says whose. Without a name, all of the owner's names for the content."
-                    + " offer-not-found when there was none.")
+            description = "Withdraws one of your offers. The operator can withdraw any offer by naming its"
+                    + " `owner`. Fails with `offer-not-found` if nothing matches.")
     @Fails({ErrorCode.OFFER_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void withdraw(
             @Parameter(example = Examples.CONTENT) @RequestParam ContentId content,
-            @Parameter(description = "The file's name.", example = Examples.FILE) @RequestParam(required = false)
+            @Parameter(description = "The file name. Omit it to withdraw all of the owner's offers of this content.")
+                    @RequestParam(required = false)
                     String name,
-            @Parameter(description = "For operators.") @RequestParam(required = false) PeerName owner,
+            @Parameter(description = "The offer's owner; required with the operator token.")
+                    @RequestParam(required = false)
+                    PeerName owner,
             Caller caller) {
         offers.withdraw(caller, content, name, owner);
     }

@@ -22,19 +22,20 @@ record OfferRequest(
     @Schema(name = "NewOffer")
     record Entry(
             @NotNull
-            @Schema(description = "ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.", example = Examples.CONTENT)
+            @Schema(
+                    description = "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.",
+                    example = Examples.CONTENT)
             String content,
 
             @NotNull
             @Schema(
-                    description =
-                            "The file's name: 1 to 255 bytes in UTF-8, with something to be seen, without '/', control"
-                                    + " characters and those that turn text around.",
+                    description = "The file name: 1 to 255 bytes of UTF-8 with a visible character, and without '/',"
+                            + " control characters or bidirectional controls.",
                     example = Examples.FILE)
             String name,
 
             @Pattern(regexp = "[0-9A-Fa-f]{40}", message = "must be 40 hex digits")
-            @Schema(description = "SHA-1 of the file, for older tools; nobody checks it.")
+            @Schema(description = "The file's SHA-1, for older tools. It is not verified.")
             String sha1) {}
 
     /** An entry whose values can be what they are said to be. */
@@ -71,8 +72,8 @@ record OfferRequest(
         if (problems.isEmpty()) return;
         String detail = problems.stream()
                 .limit(3)
-                .map(problem -> problem.field() + ": " + problem.message())
-                .collect(Collectors.joining("; "));
+                .map(problem -> problem.field() + ": " + problem.message().replaceFirst("\\.$", ""))
+                .collect(Collectors.joining("; ", "", "."));
         throw new ProblemException(code, "Nothing was offered. " + detail, problems);
     }
 

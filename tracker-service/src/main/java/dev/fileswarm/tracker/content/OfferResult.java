@@ -5,7 +5,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 
 record OfferResult(
-        @Schema(description = "One for each offer sent, in its order.", requiredMode = Schema.RequiredMode.REQUIRED)
+        @Schema(description = "One result per offer, in request order.", requiredMode = Schema.RequiredMode.REQUIRED)
         List<Entry> results) {
     @Schema(name = "OfferResultEntry")
     record Entry(

@@ -20,16 +20,19 @@ public record OfferView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, example = Examples.CONTENT)
         String content,
 
-        @Schema(description = "Bytes.", requiredMode = Schema.RequiredMode.REQUIRED, example = "9")
+        @Schema(description = "Size in bytes.", requiredMode = Schema.RequiredMode.REQUIRED, example = "9")
         long size,
 
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, example = "1")
         int chunks,
 
-        @Schema(description = "Bytes of the largest chunk.", requiredMode = Schema.RequiredMode.REQUIRED, example = "9")
+        @Schema(
+                description = "Size of the largest chunk in bytes.",
+                requiredMode = Schema.RequiredMode.REQUIRED,
+                example = "9")
         long chunkSize,
 
-        @Schema(description = "What the owner says the SHA-1 of the file is; nobody has checked it.")
+        @Schema(description = "The file's SHA-1 as reported by the owner. It is not verified.")
         String sha1,
 
         @Schema(description = "Whether the owner is online.", requiredMode = Schema.RequiredMode.REQUIRED)
@@ -37,7 +40,7 @@ public record OfferView(
 
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) Instant offeredAt,
 
-        @Schema(description = "The owner's; absent for readers that are not signed in.")
+        @Schema(description = "The owner's addresses; omitted unless you are signed in.")
         List<PeerAddress> addresses) {
     static OfferView of(OfferDocument offer, PeerInfo owner, boolean withAddresses) {
         ContentId content = offer.contentId();

@@ -121,12 +121,12 @@ class Offers {
         if (caller.operator() && owner != null) return owner;
         if (caller.operator())
             throw new ProblemException(
-                    ErrorCode.VALIDATION_FAILED, "Say whose offer it is: owner=NAME. An operator has none.");
+                    ErrorCode.VALIDATION_FAILED, "With the operator token, name the offer's owner: owner=NAME.");
         PeerName own = Peers.nameOf(caller);
         if (owner == null || own.equals(owner)) return own;
         throw new ProblemException(
                 ErrorCode.NOT_ALLOWED,
-                "You are signed in as '" + own + "': only '" + owner + "' and operators withdraw that offer.");
+                "You are signed in as '" + own + "'. Only '" + owner + "' or the operator can withdraw this offer.");
     }
 
     /**

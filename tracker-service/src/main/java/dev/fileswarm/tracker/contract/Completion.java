@@ -10,6 +10,9 @@ import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.parameters.Parameter;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
+import io.swagger.v3.oas.models.tags.Tag;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,21 +41,50 @@ class Completion implements GlobalOpenApiCustomizer {
             "listTags",
             "getTag");
 
-    /** Parts of requests that are not named as such: unknown fields are refused in them too. */
-    private static final Set<String> IN_REQUESTS = Set.of("NewOffer", "Announcement");
+    /** Problems with requests that match no operation. */
+    private static final EnumSet<ErrorCode> OUTSIDE_OPERATIONS =
+            EnumSet.of(ErrorCode.NOT_FOUND, ErrorCode.METHOD_NOT_ALLOWED);
+
+    /** The sections in the order in which a client first needs them. Any others follow. */
+    private static final List<String> SECTIONS = List.of(
+            "tracker",
+            "peers",
+            "sessions",
+            "offers",
+            "contents",
+            "swarm",
+            "artifacts",
+            "events",
+            "messages",
+            "introductions",
+            "blocks",
+            "operator");
 
     @Override
     public void customise(OpenAPI contract) {
         addProblem(contract);
+        contract.setTags(contract.getTags().stream()
+                .sorted(Comparator.comparingInt(Completion::position))
+                .toList());
         contract.getComponents().getSchemas().forEach(Completion::complete);
         contract.getPaths().values().forEach(path -> path.readOperations().forEach(Completion::complete));
     }
 
+    private static int position(Tag section) {
+        return SECTIONS.contains(section.getName()) ? SECTIONS.indexOf(section.getName()) : SECTIONS.size();
+    }
+
     private static void addProblem(OpenAPI contract) {
         ModelConverters.getInstance(true).readAll(Problem.class).forEach(contract.getComponents()::addSchemas);
-        Schema<?> problem = contract.getComponents().getSchemas().get("Problem");
+        @SuppressWarnings("unchecked") // the model's map has raw schemas
+        Schema<Object> problem = contract.getComponents().getSchemas().get("Problem");
         problem.setRequired(List.of("type", "title", "status", "detail", "code"));
-        for (ErrorCode code : ErrorCode.values()) {
+        problem.setDescription(
+                "An error (RFC 9457). Besides the codes that the operations list, an unknown path returns"
+                        + " `not-found`, and an unsupported method `method-not-allowed`.");
+        problem.setExamples(
+                OUTSIDE_OPERATIONS.stream().<Object>map(Completion::sample).toList());
+        for (ErrorCode code : EnumSet.complementOf(OUTSIDE_OPERATIONS)) {
             contract.getComponents()
                     .addExamples(
                             code.code(), new Example().summary(code.title()).value(sample(code)));
@@ -71,13 +103,13 @@ class Completion implements GlobalOpenApiCustomizer {
     }
 
     private static void complete(String name, Schema<?> schema) {
-        if (name.endsWith("Request") || IN_REQUESTS.contains(name)) schema.setAdditionalProperties(false);
+
         if (name.startsWith("Page")) {
             schema.setRequired(List.of("items", "next"));
             Schema<?> next = schema.getProperties().get("next");
             // In one order: a plain set has another in each process.
             next.setTypes(new LinkedHashSet<>(List.of("string", "null")));
-            next.setDescription("Send it as 'after' for what follows; null at the end.");
+            next.setDescription("Pass this as `after` to get the next page; null on the last page.");
         }
     }
 

@@ -22,10 +22,13 @@ class ContractConfiguration {
 
     static {
         SpringDocUtils.getConfig()
-                .replaceWithSchema(PeerName.class, new StringSchema().description("A name; case does not matter."))
+                .replaceWithSchema(PeerName.class, new StringSchema().description("A peer name (case-insensitive)."))
                 .replaceWithSchema(
                         ContentId.class,
-                        new StringSchema().description("ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT."));
+                        new StringSchema()
+                                .description(
+                                        "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT. SIZE is below 2^53. A"
+                                                + " suffix must give a non-standard layout of at most 65,536 non-empty chunks."));
     }
 
     @Bean
@@ -35,13 +38,14 @@ class ContractConfiguration {
                         .title("Fileswarm tracker")
                         .version("1")
                         .description(
-                                "Who has what, and who is here. The bytes go from peer to peer.\n\nJSON throughout, times"
-                                        + " in UTC (ISO 8601), binary values in base64url without padding. A field that"
-                                        + " means nothing here is refused. Every error is a problem (RFC 9457) with a"
-                                        + " stable `code`. Writes are safe to repeat. Lists are pages: send `next` of one"
-                                        + " as `after` of the following.\n\nTo try it here: register a name without a key,"
-                                        + " press Authorize, and paste the token of the answer.")
-                        .license(new License().name("Apache-2.0")))
+                                "The tracker records which peers are online and which files they share. File data moves"
+                                        + " directly between peers.\n\nBodies are JSON, times are ISO 8601 in UTC, and binary"
+                                        + " values are base64url without padding. Integers have no decimal point or exponent."
+                                        + " Unknown fields and parameters are rejected. Errors are RFC 9457 problems with a stable"
+                                        + " `code`. Writes are safe to retry. Lists are paged: pass a page's `next` as"
+                                        + " `after`.\n\nTo try the API here, register a name without a key (`POST /api/v1/peers`),"
+                                        + " select Authorize, and paste the token from the response.")
+                        .license(new License().name("Apache-2.0").identifier("Apache-2.0")))
                 .servers(List.of(new Server().url("/").description("This tracker")))
                 .components(new Components()
                         .addSecuritySchemes(
@@ -49,7 +53,7 @@ class ContractConfiguration {
                                 new SecurityScheme()
                                         .type(SecurityScheme.Type.HTTP)
                                         .scheme("bearer")
-                                        .description("The token of a session, or an operator's.")))
+                                        .description("A session token or the operator token.")))
                 .addSecurityItem(new SecurityRequirement().addList(BEARER));
     }
 }

@@ -40,14 +40,14 @@ final class Examples {
         return switch (operationId) {
             case "createChallenge" ->
                 List.of(
-                        new Body("register", "To register ann", Map.of("purpose", "register", "name", NAME)),
-                        new Body("signIn", "To sign ann in", Map.of("purpose", "sign-in", "name", NAME)));
+                        new Body("register", "Register ann", Map.of("purpose", "register", "name", NAME)),
+                        new Body("signIn", "Sign in as ann", Map.of("purpose", "sign-in", "name", NAME)));
             case "registerPeer" ->
                 List.of(
-                        new Body("keyless", "A name that may read and talk", Map.of("name", "ben")),
+                        new Body("keyless", "Without a key (can browse and send messages)", Map.of("name", "ben")),
                         new Body(
                                 "withKey",
-                                "The form of a name with a key; nonce and signature must be real ones",
+                                "With a key (replace the nonce and signature)",
                                 Map.of(
                                         "name", NAME,
                                         "key", KEY,
@@ -58,7 +58,7 @@ final class Examples {
             case "signIn" ->
                 List.of(new Body(
                         "form",
-                        "The form; nonce and signature must be real ones",
+                        "Template (replace the nonce and signature)",
                         Map.of(
                                 "name", NAME,
                                 "nonce", NONCE_OF_NOBODY,
@@ -66,10 +66,10 @@ final class Examples {
                                 "tcpPort", 55000,
                                 "udpPort", 55000)));
             case "updateAddresses" ->
-                List.of(new Body("ports", "Other ports", Map.of("tcpPort", 55001, "udpPort", 55001)));
+                List.of(new Body("ports", "Change both ports", Map.of("tcpPort", 55001, "udpPort", 55001)));
             case "setExtraAddresses" ->
                 List.of(new Body("none", "Clear the extra addresses", Map.of("addresses", List.of())));
-            case "heartbeat" -> List.of(new Body("alive", "Still here", Map.of("epoch", 1, "sequence", 1)));
+            case "heartbeat" -> List.of(new Body("alive", "Renew the lease", Map.of("epoch", 1, "sequence", 1)));
             case "offer" ->
                 List.of(new Body(
                         "one",
@@ -89,7 +89,7 @@ final class Examples {
             case "publishVersion" ->
                 List.of(new Body(
                         "form",
-                        "The form; the signatures must be real ones, which cover the cluster's id",
+                        "Template (replace both signatures)",
                         Map.of(
                                 "number",
                                 1,
@@ -118,27 +118,27 @@ final class Examples {
             case "moveTag" ->
                 List.of(new Body(
                         "form",
-                        "The form; the signature must be a real one, which covers the cluster's id",
+                        "Template (replace the signature)",
                         Map.of("number", 1, "counter", 1_790_000_000_001L, "signature", SIGNATURE_OF_NOBODY)));
             case "sendMessage" ->
                 List.of(
                         new Body("plain", "A message", Map.of("to", NAME, "text", "hello ann")),
                         new Body(
                                 "repeatable",
-                                "One that may be sent again",
+                                "With an id, so that a retry is safe",
                                 Map.of("to", NAME, "text", "hello ann", "id", "m-1")));
-            case "broadcast" -> List.of(new Body("plain", "To everybody", Map.of("text", "hello all")));
+            case "broadcast" -> List.of(new Body("plain", "To all online peers", Map.of("text", "hello all")));
             case "acknowledgeMessages" ->
-                List.of(new Body("read", "Two that have been read", Map.of("ids", List.of(MESSAGE, "m-2"))));
-            case "introduce" -> List.of(new Body("toAnn", "Somebody with a key asks for ann", Map.of("to", NAME)));
+                List.of(new Body("read", "Acknowledge two messages", Map.of("ids", List.of(MESSAGE, "m-2"))));
+            case "introduce" -> List.of(new Body("toAnn", "Request an introduction to ann", Map.of("to", NAME)));
             default -> List.of();
         };
     }
 
     private static String name(String operationId) {
         return switch (operationId) {
-            case "withdrawOffer", "listOffers" -> "hello.txt";
-            case "listArtifacts" -> "hello";
+            // Swagger UI fills in every example, and a leftover name would filter out what the other parameters select.
+            case "withdrawOffer", "listOffers", "listArtifacts" -> null;
             case "getPeer", "heartbeat", "deregisterPeer" -> "ben";
             default -> NAME;
         };
@@ -155,7 +155,7 @@ final class Examples {
             case "q" -> "hello";
             case "prefix" -> CONTENT.substring(0, 8);
             case "since" -> "PT10M";
-            case "chunks" -> "0";
+
             default -> null;
         };
     }

@@ -42,7 +42,7 @@ public final class EmbeddedStore implements AutoCloseable {
         } catch (IOException e) {
             folder.close();
             throw new EmbeddedStoreException(
-                    "The embedded store in %s cannot be opened: %s".formatted(dataFolder, e.getMessage()), e);
+                    "cannot open the embedded store in %s: %s".formatted(dataFolder, e.getMessage()), e);
         } catch (RuntimeException | Error e) {
             folder.close();
             throw e;
@@ -73,7 +73,7 @@ public final class EmbeddedStore implements AutoCloseable {
         } catch (IOException e) {
             journal.close();
             throw new EmbeddedStoreException(
-                    "The embedded store cannot listen on port %d of loopback: %s. Give another port, or 0 for a free one."
+                    "cannot listen on loopback port %d: %s; choose another port, or 0 for any free port"
                             .formatted(port, e.getCause().getMessage()),
                     e);
         }
@@ -85,8 +85,8 @@ public final class EmbeddedStore implements AutoCloseable {
                 .daemon()
                 .start(() -> compactWhenGrown(first, compactFromBytes));
         log.info(
-                "The embedded store in {} listens on {}. It has no login: anybody with an account on this host can use it. "
-                        + "It keeps everything in memory and searches by looking through all of it, which is fine for a team; use MongoDB beyond about 100,000 files.",
+                "The embedded store in {} listens on {}. It has no login, so every account on this host"
+                        + " can use it. It keeps all data in memory; use MongoDB for more than about 100,000 files.",
                 folder.path(),
                 connectionString());
     }
@@ -117,7 +117,8 @@ public final class EmbeddedStore implements AutoCloseable {
         IOException failure = ended.join();
         if (failure != null) {
             throw new EmbeddedStoreException(
-                    "The embedded store in %s had to stop: %s. What was acknowledged is safe; free or repair the disk, or give it more memory, and start again."
+                    ("the embedded store in %s stopped: %s; acknowledged writes are safe, so fix the disk or"
+                                    + " add memory, and restart")
                             .formatted(folder.path(), failure.getMessage()),
                     failure);
         }
@@ -135,7 +136,10 @@ public final class EmbeddedStore implements AutoCloseable {
     private void failed(IOException failure) {
         try {
             log.error(
-                    "The embedded store in {} stops: its journal cannot go on ({}).", folder.path(), failure, failure);
+                    "The embedded store in {} is stopping: cannot write its journal ({}).",
+                    folder.path(),
+                    failure,
+                    failure);
             if (server != null) server.disconnectAll();
         } finally {
             ended.complete(failure); // for lack of memory nothing else may work
@@ -148,7 +152,7 @@ public final class EmbeddedStore implements AutoCloseable {
             try {
                 compactor.compact();
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                log.warn("The journal could not be rewritten and goes on growing: {}", e.toString());
+                log.warn("Journal compaction failed, so the journal keeps growing: {}", e.toString());
             }
             next = Math.max(compactFromBytes, 2 * journal.bytes());
         }

@@ -47,7 +47,7 @@ final class Journal implements Effect.Sink {
     private IOException failure;
 
     /** Made beforehand: when it is needed there may be no memory for it. */
-    private final IOException halfWay = new IOException("something ended half way, most likely for lack of memory");
+    private final IOException halfWay = new IOException("a write was interrupted, probably by lack of memory");
 
     private boolean closing;
 
@@ -292,7 +292,7 @@ final class Journal implements Effect.Sink {
             compacted.appendFramesOf(file, next.from());
             compacted.sync();
         } catch (IOException e) {
-            log.warn("The journal could not be rewritten ({}); the present one stays in use.", e.getMessage());
+            log.warn("Journal compaction failed ({}); the current journal stays in use.", e.getMessage());
             compacted.discard();
             return;
         }

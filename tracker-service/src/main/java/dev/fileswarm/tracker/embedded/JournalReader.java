@@ -58,19 +58,21 @@ final class JournalReader {
     private long readHead() {
         if (file.byteSize() < JournalFormat.HEAD_BYTES || file.get(INT, 0) != JournalFormat.MAGIC) {
             throw new EmbeddedStoreException(
-                    "%s is not a journal of the embedded store: it does not begin with FSWJ. Put the right file back, or start with another data folder."
+                    ("%s is not a journal of the embedded store (no FSWJ header); restore the file, or use"
+                                    + " another data folder")
                             .formatted(path));
         }
         int version = file.get(INT, 4);
         if (version != JournalFormat.VERSION) {
             throw new EmbeddedStoreException(
-                    "%s has version %d; this program reads version %d. Use the program that wrote it."
+                    ("%s has format version %d, but this program reads version %d; use the Fileswarm version"
+                                    + " that wrote it")
                             .formatted(path, version, JournalFormat.VERSION));
         }
         CRC32C crc = new CRC32C();
         crc.update(file.asSlice(0, JournalFormat.HEAD_BYTES - 4).asByteBuffer());
         if ((int) crc.getValue() != file.get(INT, JournalFormat.HEAD_BYTES - 4)) {
-            throw damaged(0, "the checksum of its head is wrong");
+            throw damaged(0, "the header checksum is wrong");
         }
         return file.get(LONG, 8);
     }
@@ -83,7 +85,8 @@ final class JournalReader {
                 effects.accept(EffectCodec.decode(payload));
             } catch (RuntimeException e) {
                 throw new EmbeddedStoreException(
-                        "%s: the frame at byte %d is whole but cannot be replayed (%s). The file was written by another version or changed by hand; restore it from a backup."
+                        ("%s: cannot replay the frame at byte %d (%s); another version wrote the file or it was"
+                                        + " edited, so restore it from a backup")
                                 .formatted(path, offset, e.getMessage()),
                         e);
             }
@@ -97,7 +100,7 @@ final class JournalReader {
         for (long at = offset + 1; at <= file.byteSize() - JournalFormat.FRAME_HEAD_BYTES; at++) {
             long sequence = sequenceAt(at);
             if (sequence > lastSequence && sequence <= highest && isFrame(at)) {
-                throw damaged(offset, "its checksum is wrong, and whole frames follow from byte " + at);
+                throw damaged(offset, "its checksum is wrong, and valid frames follow at byte " + at);
             }
         }
     }
@@ -128,7 +131,8 @@ final class JournalReader {
 
     private EmbeddedStoreException damaged(long offset, String what) {
         return new EmbeddedStoreException(
-                "%s is damaged at byte %d: %s. Nothing was changed. Restore the file from a backup, or move it away to begin with an empty store."
+                ("%s is damaged at byte %d: %s. Nothing was changed. Restore the file from a backup, or"
+                                + " move it away to start with an empty store.")
                         .formatted(path, offset, what));
     }
 }

@@ -51,15 +51,13 @@ final class StoreFolder implements AutoCloseable {
             if (!isLocked(channel)) {
                 channel.close();
                 throw new EmbeddedStoreException(
-                        "The embedded store in %s is open in another process. Stop that one first, or give another data folder; for several trackers on one store run `fileswarm store`."
-                                .formatted(path));
+                        "the embedded store in %s is in use by another process; stop it or choose another data"
+                                + " folder (to share a store, run \"fileswarm store\")".formatted(path));
             }
             return new StoreFolder(path, disk, channel);
         } catch (IOException e) {
             throw new EmbeddedStoreException(
-                    "The data folder %s cannot be used: %s. Check that it is a folder that may be written to."
-                            .formatted(path, e),
-                    e);
+                    "cannot use the data folder %s: %s; check that it is a writable folder".formatted(path, e), e);
         }
     }
 
@@ -83,7 +81,7 @@ final class StoreFolder implements AutoCloseable {
             JournalReader.End end = JournalReader.read(journalPath(), channel, effects);
             if (end.tornBytes() > 0) {
                 log.warn(
-                        "{}: the last {} bytes were being written when the store was stopped; nobody was told that they were kept, and they are cut off.",
+                        "{}: discarded {} bytes of an incomplete write, which was never acknowledged.",
                         journalPath(),
                         end.tornBytes());
             }

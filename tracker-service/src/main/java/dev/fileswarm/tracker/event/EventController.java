@@ -11,6 +11,7 @@ import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -31,7 +32,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "events", description = "What happens, as it happens.")
+@Tag(name = "events", description = "Live notifications.")
 @RestController
 @RequestMapping("/api/v1/events")
 class EventController {
@@ -66,41 +67,53 @@ class EventController {
         this.clock = clock;
     }
 
-    @Operation(operationId = "streamEvents", summary = "Hear what happens (server-sent events)", description = """
-                    One stream for each session: a new one ends the old one. Events are hints, and may come more than \
-                    once; the resources are the truth.
+    @Operation(operationId = "streamEvents", summary = "Stream events (server-sent events)", description = """
+                    Each session has one stream; opening another closes the first. Events may be delivered more \
+                    than once. Treat them as hints, and the resources as authoritative.
 
                     | event | data |
                     |---|---|
                     | `ready` | `{trackerId, leaseSeconds}`; always first |
-                    | `peer-online` | a Peer; also when its addresses changed |
+                    | `peer-online` | a Peer; also sent when its addresses change |
                     | `peer-offline` | `{name, lastSeenAt}` |
-                    | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, gathered for up to 250 ms |
-                    | `message` | a Message of one's inbox, which stays there until it is acknowledged |
-                    | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: somebody wants a private link |
-                    | `resync` | `{reason}`: events are gone that this client has not seen, read the resources again |
-                    | `cursor` | `{}`: nothing happened; only its id counts |
+                    | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, batched for up to 250 ms |
+                    | `message` | a Message, which stays in your inbox until you acknowledge it |
+                    | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
+                    | `resync` | `{reason}`: events were missed; reload the resources |
+                    | `cursor` | `{}`: only advances the event id |
                     | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced` or `signed-out`; the stream ends |
 
-                    Each event's id is a cursor. Whoever comes back with the last one as `Last-Event-ID`, to any \
-                    tracker of the same store, gets what came since, for 15 minutes or so. A comment every 10 seconds \
-                    shows that the stream is alive.
+                    To resume, send the id of the last event as `Last-Event-ID` to any tracker of the cluster. \
+                    Events are kept for about 15 minutes. A keep-alive comment is sent every 10 seconds.
 
-                    Swagger UI shows nothing before the stream has ended: to see events as they come, use `curl -N`.""")
+                    Swagger UI shows nothing until the stream ends. Use `curl -N` to watch events live.""")
     @ApiResponse(
             responseCode = "200",
-            description = "The stream.",
+            description = "The event stream.",
             content = @Content(mediaType = MediaType.TEXT_EVENT_STREAM_VALUE, schema = @Schema(type = "string")))
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED, ErrorCode.TOO_MANY})
     @GetMapping
     void stream(
-            @Parameter(description = "What to hear of: presence, files, messages, introductions; all when absent.")
+            @Parameter(
+                            description = "Topics to subscribe to (default: all).",
+                            array =
+                                    @ArraySchema(
+                                            schema =
+                                                    @Schema(
+                                                            type = "string",
+                                                            allowableValues = {
+                                                                "presence",
+                                                                "files",
+                                                                "messages",
+                                                                "introductions"
+                                                            })))
                     @RequestParam(required = false)
                     List<String> topics,
-            @Parameter(description = "The id of the last event that was seen.")
+            @Parameter(description = "The id of the last event received.")
                     @RequestHeader(name = "Last-Event-ID", required = false)
                     String lastEventIdHeader,
-            @Parameter(description = "The same, for clients that cannot set headers.") @RequestParam(required = false)
+            @Parameter(description = "Same as `Last-Event-ID`, for clients that cannot set headers.")
+                    @RequestParam(required = false)
                     String lastEventId,
             Caller caller,
             CallerSession session,

@@ -128,7 +128,7 @@ class Feed {
 
     private static DataAccessException away(CompletableFuture<Start> joined, Exception cause) {
         joined.cancel(false);
-        return new DataAccessResourceFailureException("The feed of events cannot be read right now.", cause);
+        return new DataAccessResourceFailureException("The event feed is temporarily unavailable.", cause);
     }
 
     private void run() {
@@ -157,8 +157,7 @@ class Feed {
             else if (now - readNanos >= READ_EVERY_NANOS) read(now);
             failing = false;
         } catch (RuntimeException e) {
-            if (!failing)
-                LOG.warn("The feed of events cannot be read or written, and is tried again ({})", e.toString());
+            if (!failing) LOG.warn("Cannot read or write the event feed; retrying ({})", e.toString());
             failing = true;
         }
         mail.asked().forEach(Runnable::run);
@@ -167,7 +166,7 @@ class Feed {
     /** No memory, most likely, which there may be again. What was in hand may be lost with it, here and for the others. */
     private void surviveAn(Error error) {
         failing = true;
-        LOG.error("The feed of events goes on after an error", error);
+        LOG.error("Unexpected error in the event feed; continuing", error);
         memory.missed();
         mailbox.tell(new FeedEvent.Lost());
     }
@@ -179,7 +178,7 @@ class Feed {
         try {
             append(now + Gathering.OFFERS_MOMENT.toNanos());
         } catch (RuntimeException e) {
-            LOG.debug("What happened last could not be told any more", e);
+            LOG.debug("Could not publish the last events before shutdown", e);
         }
     }
 
@@ -237,7 +236,7 @@ class Feed {
                 streams.forEach(stream ->
                         stream.offer(rendering.forReader(stream.reader(), stream.session(), stream.topics())));
             } catch (RuntimeException e) {
-                LOG.warn("Events could not be told, and the streams are asked to read again", e);
+                LOG.warn("Could not deliver events; asking clients to resync", e);
                 resync(after, "lost");
             }
         }

@@ -18,7 +18,7 @@ class FeedHealth implements HealthIndicator {
         return feed.isAlive()
                 ? Health.up().build()
                 : Health.down()
-                        .withDetail("reason", "the feed of events has ended; start the tracker again")
+                        .withDetail("reason", "the event feed has stopped; restart the tracker")
                         .build();
     }
 }

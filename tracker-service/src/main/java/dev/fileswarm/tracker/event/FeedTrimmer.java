@@ -47,7 +47,7 @@ class FeedTrimmer {
                 if (writer.aliveAt().isBefore(forgotten)) store.removeWriter(writer.tracker());
             }
         } catch (RuntimeException e) {
-            LOG.debug("A sweep of the feed failed and will be repeated", e);
+            LOG.debug("Trimming the event feed failed and will be retried", e);
         }
     }
 

@@ -33,13 +33,13 @@ class Streams {
         this.settings = settings;
         this.context = context;
         Gauge.builder("fileswarm.streams", bySession, Map::size)
-                .description("Streams of events that are open at this tracker")
+                .description("Open event streams on this tracker")
                 .register(metrics);
         for (Goodbye reason : Goodbye.values())
             ended.put(
                     reason,
                     Counter.builder("fileswarm.streams.ended")
-                            .description("Streams of events that the tracker ended")
+                            .description("Event streams closed by the tracker")
                             .tag("reason", reason.text())
                             .register(metrics));
     }
@@ -51,7 +51,8 @@ class Streams {
     void refuseTooMany(CallerSession session) {
         if (bySession.size() >= settings.maxStreams() && !bySession.containsKey(session.id()))
             throw ProblemException.tooMany(
-                    "This tracker serves %d streams of events at once. Try another tracker, or again later."
+                    ("This tracker has reached its limit of %d event streams. Try again later, or use another"
+                                    + " tracker.")
                             .formatted(settings.maxStreams()),
                     RETRY_AFTER);
     }

@@ -34,7 +34,7 @@ enum Topic {
                 .filter(topic -> topic.text().equals(text))
                 .findFirst()
                 .orElseThrow(() -> {
-                    String message = "must be among " + ALL;
+                    String message = "must each be one of " + ALL;
                     return new ProblemException(
                             ErrorCode.VALIDATION_FAILED,
                             "topics " + message + ".",

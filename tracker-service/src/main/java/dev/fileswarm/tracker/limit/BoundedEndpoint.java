@@ -56,7 +56,7 @@ final class BoundedEndpoint extends NioEndpoint {
         if (System.nanoTime() - toldNanos < QUIET_NANOS) return;
         toldNanos = System.nanoTime();
         LOG.warn(
-                "{} has {} connections and gets no more for now (connections-per-address)",
+                "Refusing connections from {}, which already has {} (connections-per-address)",
                 socket.socket().getInetAddress().getHostAddress(),
                 most);
     }

@@ -81,8 +81,8 @@ public class Limits {
         if (taken.isConsumed()) return;
         Duration wait = Duration.ofNanos(taken.getNanosToWaitForRefill()).plusMillis(999);
         throw ProblemException.tooMany(
-                "That is over the limit of " + most + " a minute (" + nameOf(rate) + "). Try again in "
-                        + wait.toSeconds() + " s.",
+                "Rate limit exceeded: " + most + " per minute (" + nameOf(rate) + "). Try again in " + wait.toSeconds()
+                        + " s.",
                 wait);
     }
 
@@ -91,8 +91,8 @@ public class Limits {
         long most = most(quota);
         if (added <= 0 || present.getAsLong() + added <= most) return;
         throw ProblemException.tooMany(
-                "There would be more than " + most + " (" + nameOf(quota)
-                        + "). Withdraw or remove some first, or ask the" + " tracker's operator for more.",
+                "Quota exceeded: the limit is " + most + " (" + nameOf(quota)
+                        + "). Withdraw or remove some first, or ask the tracker's operator to raise the limit.",
                 QUOTA_RETRY);
     }
 

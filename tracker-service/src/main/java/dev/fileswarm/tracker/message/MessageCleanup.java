@@ -55,7 +55,7 @@ class MessageCleanup {
             sent.removeBefore(quiet);
             order.forgetQuietSince(quiet);
         } catch (RuntimeException e) {
-            LOG.debug("A sweep of messages failed and will be repeated", e);
+            LOG.debug("Message cleanup failed and will be retried", e);
         }
     }
 }

@@ -32,16 +32,15 @@ import org.springframework.web.bind.annotation.RestController;
 
 @Tag(
         name = "messages",
-        description = "To one, or to everybody online. They are kept until the receiver acknowledges them.")
+        description = "Direct messages and broadcasts. A message is stored until its recipient acknowledges it.")
 @RestController
 @RequestMapping("/api/v1")
 class MessageController {
     private static final String ID_FORM = "[A-Za-z0-9._-]{1,64}";
-    private static final String ID_MESSAGE = "must be 1 to 64 of A-Z a-z 0-9 . _ -";
+    private static final String ID_MESSAGE = "must be 1 to 64 characters from A-Z a-z 0-9 . _ -";
     private static final String ID_DESCRIPTION =
-            "Made by the sender. The same sender repeating it within a day is answered 200 and sends nothing again, so"
-                    + " that a retry is safe.";
-    private static final String TEXT_DESCRIPTION = "1 to 4096 characters (code points), not only white space.";
+            "An idempotency key chosen by the sender. Repeating it within 24 hours returns 200 and" + " sends nothing.";
+    private static final String TEXT_DESCRIPTION = "1 to 4,096 characters (code points), at least one of them visible.";
     private static final int MAX_ACKNOWLEDGED = 1_000;
 
     private final Messages messages;
@@ -55,7 +54,7 @@ class MessageController {
     }
 
     record MessageRequest(
-            @NotNull @Schema(description = "The receiver.", example = "ann")
+            @NotNull @Schema(description = "The recipient.", example = "ann")
             String to,
 
             @NotNull @Schema(description = TEXT_DESCRIPTION) String text,
@@ -72,12 +71,14 @@ class MessageController {
     record AcknowledgementRequest(
             @NotNull
             @Size(min = 1, max = MAX_ACKNOWLEDGED)
-            @Schema(description = "Ids of messages in the inbox; those that are not there do no harm.")
+            @Schema(description = "Ids of the messages to delete from the inbox. Unknown ids are ignored.")
             List<@NotNull @Size(max = 64) String> ids) {}
 
     @Schema(name = "SentMessage")
     record SentView(
-            @Schema(description = "The sender's, or one the tracker made.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(
+                    description = "The sender's id, or one that the tracker generated.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
             String id,
 
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED, example = "ann")
@@ -88,35 +89,39 @@ class MessageController {
 
     @Schema(name = "Broadcast")
     record BroadcastView(
-            @Schema(description = "The sender's, or one the tracker made.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(
+                    description = "The sender's id, or one that the tracker generated.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
             String id,
 
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             Instant sentAt,
 
-            @Schema(description = "Into how many inboxes it came.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(
+                    description = "Number of inboxes that received the message.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
             int recipients,
 
             @Schema(
-                    description = "How many peers online did not get it because they have blocked the sender.",
+                    description = "Number of online peers skipped because they have blocked the sender.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
             int withheld,
 
             @Schema(
-                    description = "How many peers online did not get it because their inbox is full.",
+                    description = "Number of online peers skipped because their inbox is full.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
             int inboxesFull) {}
 
     @Schema(name = "Inbox")
     record WaitingView(
-            @Schema(description = "How many messages wait.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(description = "Number of messages left in the inbox.", requiredMode = Schema.RequiredMode.REQUIRED)
             long waiting) {}
 
     @Operation(
             operationId = "sendMessage",
-            summary = "Send a message to one",
-            description = "Kept while the receiver is offline; in the order of sending for each sender. inbox-full when"
-                    + " 1000 wait already.")
+            summary = "Send a direct message",
+            description = "The recipient may be offline. Messages from one sender arrive in order. Fails with"
+                    + " `inbox-full` if the recipient has 1,000 unacknowledged messages.")
     @Fails({
         ErrorCode.NAME_INVALID,
         ErrorCode.UNKNOWN_PEER,
@@ -128,8 +133,8 @@ class MessageController {
         ErrorCode.MESSAGE_ID_USED,
         ErrorCode.NOT_ALLOWED
     })
-    @ApiResponse(responseCode = "201", description = "Stored.")
-    @ApiResponse(responseCode = "200", description = "It was stored before.")
+    @ApiResponse(responseCode = "201", description = "The message was stored.")
+    @ApiResponse(responseCode = "200", description = "A message with this id was already stored.")
     @PostMapping("/messages")
     ResponseEntity<SentView> send(@Valid @RequestBody MessageRequest request, Caller caller) {
         PeerName to = PeerName.of(request.to());
@@ -139,8 +144,8 @@ class MessageController {
 
     @Operation(
             operationId = "broadcast",
-            summary = "Send a message to everybody online",
-            description = "Except those who have blocked the sender, of whom only the number is told.")
+            summary = "Broadcast a message to all online peers",
+            description = "Peers that have blocked the sender are skipped, and only counted.")
     @Fails({
         ErrorCode.UNKNOWN_PEER,
         ErrorCode.EMPTY_MESSAGE,
@@ -148,8 +153,8 @@ class MessageController {
         ErrorCode.MESSAGE_ID_USED,
         ErrorCode.NOT_ALLOWED
     })
-    @ApiResponse(responseCode = "201", description = "Stored.")
-    @ApiResponse(responseCode = "200", description = "It was stored before.")
+    @ApiResponse(responseCode = "201", description = "The message was stored.")
+    @ApiResponse(responseCode = "200", description = "A message with this id was already stored.")
     @PostMapping("/broadcasts")
     ResponseEntity<BroadcastView> broadcast(@Valid @RequestBody BroadcastRequest request, Caller caller) {
         Outbox.Sent sent = messages.broadcast(caller, new MessageText(request.text()), request.id());
@@ -166,13 +171,14 @@ class MessageController {
 
     @Operation(
             operationId = "listMessages",
-            summary = "One's inbox, oldest first",
-            description = "Reading takes nothing away: acknowledge what was read. 'after' is for the pages of one look;"
-                    + " the next look starts at the beginning.")
+            summary = "List your messages",
+            description = "Oldest first. Messages stay in the inbox until you acknowledge them. Use `after` only"
+                    + " for paging, and start each new check without it.")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
     @GetMapping("/messages")
     Page<MessageView> list(
-            @Parameter(description = "The 'next' of the page before.") @RequestParam(required = false) String after,
+            @Parameter(description = "The `next` cursor of the previous page.") @RequestParam(required = false)
+                    String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         String behind = Cursor.MESSAGES.key(after);
@@ -181,8 +187,8 @@ class MessageController {
 
     @Operation(
             operationId = "acknowledgeMessages",
-            summary = "Say that messages have been read",
-            description = "They are forgotten then. Repeating it does no harm.")
+            summary = "Acknowledge messages",
+            description = "Deletes the messages from your inbox. Safe to repeat.")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
     @PostMapping("/messages/acknowledgements")
     WaitingView acknowledge(@Valid @RequestBody AcknowledgementRequest request, Caller caller) {

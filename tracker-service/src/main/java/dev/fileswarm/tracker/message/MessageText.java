@@ -12,16 +12,17 @@ record MessageText(String text) {
 
     MessageText {
         if (text.codePoints().noneMatch(MessageText::isSeen))
-            throw new ProblemException(ErrorCode.EMPTY_MESSAGE, "There is nothing to send.");
+            throw new ProblemException(ErrorCode.EMPTY_MESSAGE, "The message is empty.");
         int codePoints = text.codePointCount(0, text.length());
         if (codePoints > MAX_CODE_POINTS)
             throw new ProblemException(
                     ErrorCode.MESSAGE_TOO_LONG,
-                    "A message has at most %d characters, this one %d. Send it in several, or offer it as a file."
+                    ("A message can have at most %d characters, but this one has %d. Split it, or offer it as"
+                                    + " a file.")
                             .formatted(MAX_CODE_POINTS, codePoints));
         // Not every store keeps them.
         if (text.indexOf('\0') >= 0 || !StandardCharsets.UTF_8.newEncoder().canEncode(text))
-            throw invalid("must be proper Unicode without NUL");
+            throw invalid("must be valid Unicode without NUL");
     }
 
     /** Whether a person would see anything of it; joiners and fillers alone show nothing. */

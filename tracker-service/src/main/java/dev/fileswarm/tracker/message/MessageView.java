@@ -7,20 +7,17 @@ import java.time.Instant;
 @Schema(name = "Message")
 public record MessageView(
         @Schema(
-                description = "Unique in this inbox: a message that comes again has the same.",
+                description = "Unique within the inbox, and the same if the message is delivered again.",
                 requiredMode = Schema.RequiredMode.REQUIRED)
         String id,
 
-        @Schema(
-                description = "The sender: whoever its token said.",
-                requiredMode = Schema.RequiredMode.REQUIRED,
-                example = "ben")
+        @Schema(description = "The authenticated sender.", requiredMode = Schema.RequiredMode.REQUIRED, example = "ben")
         String from,
 
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) String text,
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) Instant sentAt,
 
-        @Schema(description = "Whether it was for everybody.", requiredMode = Schema.RequiredMode.REQUIRED)
+        @Schema(description = "Whether the message was a broadcast.", requiredMode = Schema.RequiredMode.REQUIRED)
         boolean broadcast) {
     static MessageView of(MessageDocument message) {
         return new MessageView(

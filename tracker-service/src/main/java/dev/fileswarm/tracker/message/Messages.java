@@ -49,7 +49,7 @@ class Messages {
     Outbox.Sent send(Caller caller, PeerName to, MessageText text, String id) {
         PeerInfo me = peers.member(caller);
         if (me.name().equals(to))
-            throw new ProblemException(ErrorCode.YOURSELF, "You cannot send yourself a message. Name somebody else.");
+            throw new ProblemException(ErrorCode.YOURSELF, "You cannot send a message to yourself.");
         limits.take(Rate.MESSAGES_PER_SENDER, me.name().key());
         String meaning = to.key() + "\n" + text.text();
         return outbox.send(
@@ -75,12 +75,12 @@ class Messages {
 
     private void refuse(PeerInfo me, PeerInfo receiver) {
         if (blocks.sightOf(me.name()).isHidden(receiver))
-            throw new ProblemException(ErrorCode.BLOCKED, "'" + receiver.name() + "' does not want messages from you.");
+            throw new ProblemException(ErrorCode.BLOCKED, "'" + receiver.name() + "' has blocked you.");
         if (inboxes.count(Membership.of(receiver)) >= MAX_WAITING)
             throw new ProblemException(
                     ErrorCode.INBOX_FULL,
-                    "%d messages wait for '%s' already. Try again when they have been read."
-                            .formatted(MAX_WAITING, receiver.name()));
+                    "The inbox of '%s' is full (%d unread messages). Try again later."
+                            .formatted(receiver.name(), MAX_WAITING));
     }
 
     private Delivered deliverTo(PeerInfo me, PeerInfo receiver, MessageText text, Outbox.Letter letter) {

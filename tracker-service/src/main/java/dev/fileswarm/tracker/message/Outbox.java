@@ -60,7 +60,7 @@ class Outbox {
         if (!note.digest().equals(digest))
             throw new ProblemException(
                     ErrorCode.MESSAGE_ID_USED,
-                    "You have sent another message with the id '" + id + "'. Give each message an id of its own.");
+                    "You already sent a different message with the id '" + id + "'. Use a new id for each message.");
         if (note.isDone())
             return new Sent(
                     false, id, note.sentAt(), new Delivered(note.receivers(), note.withheld(), note.inboxesFull()));

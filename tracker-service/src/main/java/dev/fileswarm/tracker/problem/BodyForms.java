@@ -38,7 +38,7 @@ class BodyForms implements HandlerInterceptor, WebMvcConfigurer {
             response.setHeader(HttpHeaders.ACCEPT_ENCODING, PLAIN);
             throw new ProblemException(
                     ErrorCode.UNSUPPORTED_MEDIA_TYPE,
-                    "Send the JSON as it is, without Content-Encoding: compressed bodies are not read here.");
+                    "Compressed bodies are not supported. Send the JSON without Content-Encoding.");
         }
         return true;
     }

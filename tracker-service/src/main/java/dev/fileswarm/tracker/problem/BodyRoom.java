@@ -19,8 +19,7 @@ final class BodyRoom {
         if (takenBytes.addAndGet(bytes) <= maxBytes) return;
         giveBack(bytes);
         throw ProblemException.tooMany(
-                "The tracker is reading as much as it has memory for. Try again in " + RETRY.toSeconds() + " s.",
-                RETRY);
+                "The tracker is busy with other large requests. Try again in " + RETRY.toSeconds() + " s.", RETRY);
     }
 
     void giveBack(long bytes) {

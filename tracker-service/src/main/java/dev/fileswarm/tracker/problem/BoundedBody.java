@@ -72,11 +72,12 @@ final class BoundedBody extends WatchedBody implements AutoCloseable {
 
     static ProblemException tooSlow() {
         return new ProblemException(
-                ErrorCode.TOO_SLOW, "The body did not come in time. Check the connection, and send it again.");
+                ErrorCode.TOO_SLOW, "Timed out reading the request body. Check the connection and try again.");
     }
 
     private static ProblemException tooLarge(long maxBytes) {
         return new ProblemException(
-                ErrorCode.TOO_LARGE, "A body here has at most " + maxBytes + " bytes. Send it in several requests.");
+                ErrorCode.TOO_LARGE,
+                "The request body exceeds the limit of " + maxBytes + " bytes. Split it into several requests.");
     }
 }

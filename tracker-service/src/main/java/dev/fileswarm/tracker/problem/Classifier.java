@@ -42,7 +42,7 @@ final class Classifier {
             case HandlerMethodValidationException invalid -> notAllowed(parameters(invalid));
             case MethodArgumentTypeMismatchException mismatch -> mismatch(mismatch);
             case MissingServletRequestParameterException missing ->
-                notAllowed(missing.getParameterName(), "must be given");
+                notAllowed(missing.getParameterName(), "is required");
             case SocketTimeoutException ignored -> BoundedBody.tooSlow();
             case BadRequestException broken -> brokenOff(broken);
             // The container keeps what ended its reading, and asks again with that when the answer is not out yet.
@@ -51,56 +51,56 @@ final class Classifier {
             case HttpRequestMethodNotSupportedException method ->
                 problem(
                         ErrorCode.METHOD_NOT_ALLOWED,
-                        method.getMethod() + " does not work here. What does: " + WorkingMethods.of(method) + ".");
+                        method.getMethod() + " is not allowed on this path. Allowed methods: "
+                                + WorkingMethods.of(method) + ".");
             case HttpMediaTypeNotSupportedException ignored ->
                 problem(ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Send JSON, with 'Content-Type: application/json'.");
             case HttpMediaTypeNotAcceptableException ignored ->
-                problem(ErrorCode.NOT_ACCEPTABLE, "The answer is JSON: send 'Accept: application/json', or no Accept.");
+                problem(
+                        ErrorCode.NOT_ACCEPTABLE,
+                        "Responses are JSON. Send 'Accept: application/json', or omit the header.");
             case NoResourceFoundException ignored -> nothingHere();
             case NoHandlerFoundException ignored -> nothingHere();
             case InvalidParameterException ignored ->
-                problem(ErrorCode.MALFORMED_REQUEST, "What stands behind the '?' cannot be decoded.");
+                problem(ErrorCode.MALFORMED_REQUEST, "The query string is not correctly percent-encoded.");
             case RequestRejectedException ignored ->
-                problem(ErrorCode.MALFORMED_REQUEST, "The path or a header has characters that are not allowed.");
+                problem(ErrorCode.MALFORMED_REQUEST, "The path or a header contains characters that are not allowed.");
             case AuthenticationException authentication
             when authentication.getCause() instanceof ProblemException p -> p;
             case AuthenticationException authentication ->
                 StoreOutage.isBehind(authentication)
                         ? ProblemException.storeDown()
-                        : problem(
-                                ErrorCode.NOT_SIGNED_IN,
-                                "The token is not valid (any more). Sign in, and send the new one.");
-            case AccessDeniedException ignored -> problem(ErrorCode.NOT_ALLOWED, "This needs an operator's token.");
+                        : problem(ErrorCode.NOT_SIGNED_IN, "The token is invalid or has been revoked. Sign in again.");
+            case AccessDeniedException ignored ->
+                problem(ErrorCode.NOT_ALLOWED, "This operation requires the operator token.");
             case ErrorResponse response when response.getStatusCode().is4xxClientError() -> other(response);
             default ->
                 StoreOutage.isBehind(failure)
                         ? ProblemException.storeDown()
-                        : problem(
-                                ErrorCode.INTERNAL,
-                                "This is a fault of the tracker, not of the request; its log has the details.");
+                        : problem(ErrorCode.INTERNAL, "The tracker hit an internal error. Its log has the details.");
         };
     }
 
     /** What a status says when nothing else is known: errors that arise before any of the tracker's own code runs. */
     static ProblemException ofStatus(int status) {
         return switch (status) {
-            case 400 -> problem(ErrorCode.MALFORMED_REQUEST, "The request is no proper HTTP.");
+            case 400 -> problem(ErrorCode.MALFORMED_REQUEST, "The request is not valid HTTP.");
             case 401 -> ProblemException.notSignedIn();
-            case 403 -> problem(ErrorCode.NOT_ALLOWED, "This is not allowed.");
+            case 403 -> problem(ErrorCode.NOT_ALLOWED, "This request is not allowed.");
             case 404 -> nothingHere();
             case 408 -> BoundedBody.tooSlow();
-            case 405 -> problem(ErrorCode.METHOD_NOT_ALLOWED, "This method does not work here.");
-            case 413 -> problem(ErrorCode.TOO_LARGE, "The request is too long.");
+            case 405 -> problem(ErrorCode.METHOD_NOT_ALLOWED, "This method is not allowed on this path.");
+            case 413 -> problem(ErrorCode.TOO_LARGE, "The request is too large.");
             case 414, 431 ->
                 problem(
                         ErrorCode.HEADERS_TOO_LARGE,
-                        "The address and the headers have at most 16 KiB and 100 lines together. Send fewer or shorter ones.");
-            case 501, 505 -> problem(ErrorCode.MALFORMED_REQUEST, "This form of HTTP is not spoken here.");
+                        "The URL and headers exceed the limit of 16 KiB or 100 lines. Send fewer or shorter headers.");
+            case 501, 505 -> problem(ErrorCode.MALFORMED_REQUEST, "This HTTP version or feature is not supported.");
             case 415 -> problem(ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Send JSON.");
             default ->
                 status < 500
-                        ? problem(ErrorCode.MALFORMED_REQUEST, "The request cannot be understood.")
-                        : problem(ErrorCode.INTERNAL, "This is a fault of the tracker; its log has the details.");
+                        ? problem(ErrorCode.MALFORMED_REQUEST, "The request is malformed.")
+                        : problem(ErrorCode.INTERNAL, "The tracker hit an internal error. Its log has the details.");
         };
     }
 
@@ -167,7 +167,7 @@ final class Classifier {
     }
 
     private static ProblemException nothingHere() {
-        return problem(ErrorCode.NOT_FOUND, "No such path. The interface is described at /swagger-ui.html.");
+        return problem(ErrorCode.NOT_FOUND, "Unknown path. See /swagger-ui.html for the API.");
     }
 
     /** What stood behind the headers was no body as they said: bad chunks, or fewer bytes than the length. */
@@ -176,7 +176,7 @@ final class Classifier {
                 ? BoundedBody.tooSlow()
                 : problem(
                         ErrorCode.MALFORMED_REQUEST,
-                        "The body ended early, or is not divided into chunks as HTTP says. Send it again.");
+                        "The request body is truncated, or its chunked encoding is invalid. Try again.");
     }
 
     private static ProblemException problem(ErrorCode code, String detail) {

@@ -30,15 +30,14 @@ record ParameterForm(Pattern value, String expected, boolean isList) {
             case "int", "Integer" -> number(parameter, Integer.MIN_VALUE, Integer.MAX_VALUE);
             case "long", "Long" -> number(parameter, Long.MIN_VALUE, Long.MAX_VALUE);
             case "boolean", "Boolean" -> new ParameterForm(TRUTH, "true or false", false);
-            default -> new ParameterForm(ANY, "something else", false);
+            default -> new ParameterForm(ANY, "a valid value", false);
         };
     }
 
     private static ParameterForm several(MethodParameter each) {
         return each.getNestedParameterType() == Integer.class
-                ? new ParameterForm(
-                        NUMBER, "whole numbers up to " + Integer.MAX_VALUE + ", with commas between them", true)
-                : new ParameterForm(WORD, "words with commas between them", true);
+                ? new ParameterForm(NUMBER, "comma-separated integers up to " + Integer.MAX_VALUE, true)
+                : new ParameterForm(WORD, "comma-separated words", true);
     }
 
     private static ParameterForm number(MethodParameter parameter, long lowest, long highest) {
@@ -46,7 +45,7 @@ record ParameterForm(Pattern value, String expected, boolean isList) {
         Max max = parameter.getParameterAnnotation(Max.class);
         long from = min == null ? lowest : min.value();
         long to = max == null ? highest : max.value();
-        return new ParameterForm(NUMBER, "a whole number from " + from + " to " + to, false);
+        return new ParameterForm(NUMBER, "an integer from " + from + " to " + to, false);
     }
 
     boolean fits(String text) {

@@ -9,10 +9,9 @@ final class PlainHttp {
 
     /** Tomcat writes the same bytes to all of them, before it knows of any request, and lets them be chosen in this place alone. */
     static void answer() {
-        String body = Problem.textOf(
-                new ProblemException(
-                        ErrorCode.MALFORMED_REQUEST,
-                        "This port speaks HTTPS, and the request came as plain HTTP. Begin the address with https:// instead."));
+        String body = Problem.textOf(new ProblemException(
+                ErrorCode.MALFORMED_REQUEST,
+                "This port uses HTTPS, but the request was plain HTTP. Use https:// in the URL."));
         TLSClientHelloExtractor.USE_TLS_RESPONSE =
                 """
                 HTTP/1.1 400 \r

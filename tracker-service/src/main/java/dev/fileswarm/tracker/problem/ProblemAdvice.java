@@ -39,7 +39,7 @@ class ProblemAdvice {
             case INTERNAL -> LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), failure);
             case STORE_UNAVAILABLE ->
                 LOG.warn(
-                        "The store does not answer {} {} ({})",
+                        "Store unavailable for {} {} ({})",
                         request.getMethod(),
                         request.getRequestURI(),
                         failure.getClass().getSimpleName());

@@ -38,7 +38,7 @@ public class ProblemException extends RuntimeException {
     static ProblemException storeDown() {
         return new ProblemException(
                 ErrorCode.STORE_UNAVAILABLE,
-                "The tracker cannot reach its store right now. Repeat the request soon.",
+                "The tracker's store is temporarily unavailable. Try again shortly.",
                 List.of(),
                 STORE_RETRY_SECONDS);
     }

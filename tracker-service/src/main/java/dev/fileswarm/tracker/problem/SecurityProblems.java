@@ -50,7 +50,8 @@ public class SecurityProblems implements AuthenticationEntryPoint, AccessDeniedH
                 ? ProblemException.notSignedIn()
                 : new ProblemException(
                         ErrorCode.NOT_SIGNED_IN,
-                        "Only a token is of use here. Sign in, and send it as 'Authorization: Bearer TOKEN'.");
+                        "Only bearer tokens are supported. Sign in, and send the token as 'Authorization: Bearer"
+                                + " TOKEN'.");
     }
 
     /** For filters, whose exceptions nobody catches on the port of health and metrics. */

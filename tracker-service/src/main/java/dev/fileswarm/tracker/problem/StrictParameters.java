@@ -78,25 +78,25 @@ class StrictParameters implements HandlerInterceptor, WebMvcConfigurer {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw new ProblemException(
-                    ErrorCode.MALFORMED_REQUEST, "What stands behind the '?' cannot be decoded.", List.of());
+                    ErrorCode.MALFORMED_REQUEST, "The query string is not correctly percent-encoded.", List.of());
         }
     }
 
     private static ProblemException twice(String name) {
         return new ProblemException(
                 ErrorCode.MALFORMED_REQUEST,
-                "'" + name + "' is there twice. Send the one that is meant.",
-                List.of(new FieldProblem(name, "is there twice")));
+                "Duplicate parameter '" + name + "'. Send it only once.",
+                List.of(new FieldProblem(name, "appears more than once")));
     }
 
     private static ProblemException unknown(String name, Set<String> names) {
         String shown = name.length() <= MAX_SHOWN ? name : name.substring(0, MAX_SHOWN) + "...";
         String all = names.isEmpty()
-                ? "It has none behind the '?'."
-                : "Its parameters are: " + String.join(", ", names) + ".";
+                ? "This operation takes no query parameters."
+                : "Valid parameters: " + String.join(", ", names) + ".";
         return new ProblemException(
                 ErrorCode.UNKNOWN_PARAMETER,
-                "'" + shown + "' is no parameter of this request. " + all,
-                List.of(new FieldProblem(shown, "is no parameter of this request")));
+                "Unknown parameter '" + shown + "'. " + all,
+                List.of(new FieldProblem(shown, "is not a known parameter")));
     }
 }

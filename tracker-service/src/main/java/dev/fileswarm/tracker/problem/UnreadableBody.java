@@ -27,23 +27,24 @@ final class UnreadableBody {
         }
         return unreadable.getCause() instanceof JacksonException failure
                 ? classify(failure)
-                : malformed("The request needs a JSON body.");
+                : malformed("This operation requires a JSON body.");
     }
 
     private static ProblemException classify(JacksonException failure) {
         return switch (failure) {
             case UnrecognizedPropertyException unknown -> unknownField(unknown);
-            case InputCoercionException outOfRange -> wrong(path(outOfRange), "must be a whole number in range");
+            case InputCoercionException outOfRange -> wrong(path(outOfRange), "must be an integer within range");
             case StreamReadException twice
-            when StrictJson.isDuplicate(twice) -> wrong(StrictJson.duplicated(twice), "is there twice");
+            when StrictJson.isDuplicate(twice) -> wrong(StrictJson.duplicated(twice), "appears more than once");
             case StreamReadException broken ->
-                malformed("The body is no JSON (line " + broken.getLocation().getLineNr() + ", column "
+                malformed("The body is not valid JSON (line "
+                        + broken.getLocation().getLineNr() + ", column "
                         + broken.getLocation().getColumnNr() + ").");
             case MismatchedInputException mismatch
             when mismatch.getPath().isEmpty() -> malformed("The body must be a JSON object.");
             case MismatchedInputException mismatch ->
                 wrong(path(mismatch), "must be " + json(mismatch.getTargetType()));
-            default -> malformed("The body cannot be read at " + path(failure) + ".");
+            default -> malformed("The body is invalid at " + path(failure) + ".");
         };
     }
 
@@ -53,11 +54,11 @@ final class UnreadableBody {
                 .map(Object::toString)
                 .sorted()
                 .toList();
-        String message = "is no field of this request. Its fields are: " + String.join(", ", known);
+
         return new ProblemException(
                 ErrorCode.UNKNOWN_FIELD,
-                "'" + field + "' " + message + ".",
-                List.of(new FieldProblem(field, "is no field of this request")));
+                "Unknown field '" + field + "'. Valid fields: " + String.join(", ", known) + ".",
+                List.of(new FieldProblem(field, "is not a known field")));
     }
 
     private static ProblemException wrong(String field, String message) {
@@ -66,11 +67,11 @@ final class UnreadableBody {
     }
 
     private static String json(Class<?> type) {
-        if (type == null) return "something else";
+        if (type == null) return "a value of another type";
         if (type.isEnum())
             return Stream.of(type.getEnumConstants()).map(Object::toString).collect(Collectors.joining(" or "));
         if (type == Boolean.class || type == boolean.class) return "true or false";
-        if (type == Integer.class || type == Long.class || type.isPrimitive()) return "a whole number in range";
+        if (type == Integer.class || type == Long.class || type.isPrimitive()) return "an integer within range";
         if (type == String.class) return "a string";
         if (Iterable.class.isAssignableFrom(type) || type.isArray()) return "an array";
         return "an object";
@@ -83,7 +84,7 @@ final class UnreadableBody {
                 path.append('[').append(step.getIndex()).append(']');
             else path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
         }
-        return path.isEmpty() ? "the top" : path.toString();
+        return path.isEmpty() ? "the top level" : path.toString();
     }
 
     private static ProblemException malformed(String detail) {

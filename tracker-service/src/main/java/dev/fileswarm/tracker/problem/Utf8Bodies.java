@@ -40,7 +40,7 @@ class Utf8Bodies extends RequestBodyAdviceAdapter {
         byte[] first = body.readNBytes(LOOKED_AT);
         for (byte each : first) {
             if (isNeverUtf8(each))
-                throw new ProblemException(ErrorCode.MALFORMED_REQUEST, "The body is not JSON in UTF-8.");
+                throw new ProblemException(ErrorCode.MALFORMED_REQUEST, "The body must be JSON encoded as UTF-8.");
         }
         body.unread(first);
         return new Looked(input.getHeaders(), body);

@@ -20,11 +20,11 @@ public final class ChunkMap {
     /** Checks the length and the spare bits; the array is copied. */
     public static ChunkMap of(int chunkCount, byte[] bits) {
         if (bits.length != byteCount(chunkCount))
-            throw new InvalidValue.OfChunkMap("The map of " + chunkCount + " chunks has " + byteCount(chunkCount)
-                    + " bytes, not " + bits.length + ".");
+            throw new InvalidValue.OfChunkMap(
+                    "The map's length in bytes must be " + byteCount(chunkCount) + ", not " + bits.length + ".");
         int spare = bits.length * 8 - chunkCount;
         if (spare > 0 && (bits[bits.length - 1] & ((1 << spare) - 1)) != 0)
-            throw new InvalidValue.OfChunkMap("The map of " + chunkCount + " chunks has bits set past the last one.");
+            throw new InvalidValue.OfChunkMap("The map has bits set after the last chunk.");
         return new ChunkMap(chunkCount, bits.clone());
     }
 
@@ -32,7 +32,8 @@ public final class ChunkMap {
     public static ChunkMap ofText(int chunkCount, String base64Url) {
         // Refused before it is decoded, so that a hostile text costs nothing.
         if (base64Url.length() > 4L * Math.ceilDiv(byteCount(chunkCount), 3))
-            throw new InvalidValue.OfChunkMap("The map is longer than that of " + chunkCount + " chunks.");
+            throw new InvalidValue.OfChunkMap(
+                    "The map is too long. Its length in bytes must be " + byteCount(chunkCount) + ".");
         try {
             return of(chunkCount, Base64.getUrlDecoder().decode(base64Url));
         } catch (InvalidValue e) {

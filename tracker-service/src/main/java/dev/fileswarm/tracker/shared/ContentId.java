@@ -16,11 +16,11 @@ public record ContentId(String root, long sizeBytes, ChunkLayout layout) impleme
     private static final int MAX_NUMBER_DIGITS = 16;
 
     public ContentId {
-        if (!isRoot(root)) throw bad("A root is 64 lower-case hex digits.");
+        if (!isRoot(root)) throw bad("The root must be 64 lower-case hex digits.");
         if (sizeBytes < 0 || sizeBytes > MAX_SIZE_BYTES)
-            throw bad("The size of a content is 0 to " + MAX_SIZE_BYTES + " bytes.");
+            throw bad("The size must be from 0 to " + MAX_SIZE_BYTES + " bytes.");
         if (sizeBytes == 0 && !root.equals(ROOT_OF_NOTHING))
-            throw bad("A content of 0 bytes has the root " + ROOT_OF_NOTHING + ".");
+            throw bad("Empty content must have the root " + ROOT_OF_NOTHING + ".");
         switch (layout) {
             case ChunkLayout.Standard() -> {}
             case ChunkLayout.OfSize(long chunkBytes) -> checkSize(root, sizeBytes, chunkBytes);
@@ -87,10 +87,10 @@ public record ContentId(String root, long sizeBytes, ChunkLayout layout) impleme
         if (index >= 0 && index < chunkCount()) return index;
         throw new InvalidValue.OfChunk(
                 switch (chunkCount()) {
-                    case 0 -> "There is no chunk " + index + ": an empty content has none.";
-                    case 1 -> "There is no chunk " + index + ": this content has the one chunk 0.";
+                    case 0 -> "There is no chunk " + index + ": the content is empty.";
+                    case 1 -> "There is no chunk " + index + ": the content has only chunk 0.";
                     default ->
-                        "There is no chunk " + index + ": this content has the chunks 0 to " + (chunkCount() - 1) + ".";
+                        "There is no chunk " + index + ": the content has chunks 0 to " + (chunkCount() - 1) + ".";
                 });
     }
 
@@ -121,7 +121,7 @@ public record ContentId(String root, long sizeBytes, ChunkLayout layout) impleme
 
     private static void checkSize(String root, long sizeBytes, long chunkBytes) {
         if (chunkBytes < 1 || chunkBytes >= sizeBytes)
-            throw bad("In -cBYTES the chunk size is 1 byte or more, and less than the content's size.");
+            throw bad("In -cBYTES, the chunk size must be at least 1 and less than the content's size.");
         if (Math.ceilDiv(sizeBytes, chunkBytes) > ChunkLayout.MAX_CHUNKS) throw tooManyChunks();
         requireBounded(chunkBytes);
         if (chunkBytes == ChunkLayout.Standard.power(sizeBytes)) throw notCanonical(root, sizeBytes);
@@ -129,7 +129,7 @@ public record ContentId(String root, long sizeBytes, ChunkLayout layout) impleme
 
     private static void checkCount(String root, long sizeBytes, int count) {
         if (count < 1 || count > sizeBytes)
-            throw bad("In -nCOUNT there is 1 chunk or more, and at most one for each byte of the content.");
+            throw bad("In -nCOUNT, the chunk count must be from 1 to the content's size in bytes.");
         if (count > ChunkLayout.MAX_CHUNKS) throw tooManyChunks();
         requireBounded(Math.ceilDiv(sizeBytes, (long) count));
         long power = ChunkLayout.Standard.power(sizeBytes);
@@ -139,20 +139,20 @@ public record ContentId(String root, long sizeBytes, ChunkLayout layout) impleme
 
     private static void requireBounded(long chunkBytes) {
         if (chunkBytes > ChunkLayout.MAX_CHUNK_BYTES)
-            throw bad("A chunk has at most " + ChunkLayout.MAX_CHUNK_BYTES + " bytes: use more chunks.");
+            throw bad("A chunk can have at most " + ChunkLayout.MAX_CHUNK_BYTES + " bytes. Use more chunks.");
     }
 
     private static InvalidValue notCanonical(String root, long sizeBytes) {
-        return bad("This layout is the standard one, whose id has no suffix: " + root + "-" + sizeBytes);
+        return bad("This is the standard layout, so the id must have no suffix: " + root + "-" + sizeBytes);
     }
 
     private static InvalidValue tooManyChunks() {
-        return bad("A content has at most " + ChunkLayout.MAX_CHUNKS + " chunks.");
+        return bad("Content can have at most " + ChunkLayout.MAX_CHUNKS + " chunks.");
     }
 
     private static InvalidValue malformed() {
-        return bad("A content id is ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT: 64 lower-case hex digits and"
-                + " decimal numbers without leading zeros.");
+        return bad("A content id must be ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT, with 64"
+                + " lower-case hex digits and decimal numbers without leading zeros.");
     }
 
     private static InvalidValue bad(String message) {

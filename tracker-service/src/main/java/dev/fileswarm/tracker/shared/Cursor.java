@@ -21,7 +21,7 @@ public enum Cursor {
     VERSIONS,
     TAGS;
 
-    private static final int MAX_TEXT = 2_048;
+    public static final int MAX_TEXT = 2_048;
 
     private final String start = name().toLowerCase(Locale.ROOT) + "\0";
 
@@ -55,6 +55,7 @@ public enum Cursor {
     }
 
     private static InvalidValue invalid() {
-        return new InvalidValue.OfCursor("'after' is no cursor of this list. Send what 'next' said, or leave it out.");
+        return new InvalidValue.OfCursor(
+                "Invalid cursor in 'after'. Use the 'next' value of the previous page of this list, or" + " omit it.");
     }
 }

@@ -9,20 +9,20 @@ import java.util.regex.Pattern;
  * what the store and every comparison use.
  */
 public record PeerName(String text) implements Comparable<PeerName> {
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
+    public static final Pattern FORM = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
 
     /**
      * Words of the shell, so that "private NAME hello" is always clear; and names that nobody is to speak under, as the
      * programs show their own lines as "fileswarm: ...".
      */
-    private static final Set<String> RESERVED = Set.of("start", "say", "stop", "list", "server", "fileswarm");
+    public static final Set<String> RESERVED = Set.of("start", "say", "stop", "list", "server", "fileswarm");
 
     public PeerName {
         if (text == null || !FORM.matcher(text).matches())
             throw new InvalidValue.OfPeerName(
-                    "A name has 1 to 32 of the characters A-Z a-z 0-9 . _ - and starts with a letter or digit.");
+                    "A name must have 1 to 32 characters from A-Z a-z 0-9 . _ - and start with a letter or digit.");
         if (RESERVED.contains(text.toLowerCase(Locale.ROOT)))
-            throw new InvalidValue.OfPeerName("'" + text + "' is a word of Fileswarm itself. Choose another name.");
+            throw new InvalidValue.OfPeerName("'" + text + "' is a reserved name. Choose another.");
     }
 
     /** Also what Spring calls for path variables and request parameters. */

@@ -36,8 +36,8 @@ public class StoreClock {
         boolean agrees = isSmall(skew);
         if (agreed && !agrees)
             LOG.warn(
-                    "This machine's clock and the store's differ by {} ms: until they agree, this tracker tells nobody to be"
-                            + " offline and removes nothing that is old. Is NTP running?",
+                    "This machine's clock differs from the store's by {} ms. Offline events and cleanup are"
+                            + " suspended until they agree. Check NTP.",
                     skew.toMillis());
         agreed = agrees;
         return agrees;

@@ -21,11 +21,11 @@ class StoreHealth implements HealthIndicator {
             Health.Builder health = time.isSmall(skew)
                     ? Health.up()
                     : Health.outOfService()
-                            .withDetail("reason", "this machine's clock and the store's differ; is NTP running?");
+                            .withDetail("reason", "this machine's clock differs from the store's; check NTP");
             return health.withDetail("clockSkewMillis", skew.toMillis()).build();
         } catch (RuntimeException e) {
             return Health.down()
-                    .withDetail("reason", "the store does not answer")
+                    .withDetail("reason", "the store is not responding")
                     .withDetail("failure", e.getClass().getSimpleName())
                     .build();
         }

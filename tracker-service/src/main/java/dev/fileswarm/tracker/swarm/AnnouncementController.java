@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "swarm", description = "Who holds which chunks.")
+@Tag(name = "swarm", description = "Which peers hold which chunks.")
 @RestController
 @RequestMapping("/api/v1/announcements")
 class AnnouncementController {
@@ -40,16 +40,17 @@ class AnnouncementController {
             announces.put(
                     outcome,
                     Counter.builder("fileswarm.announces")
-                            .description("Requests that announce what a peer holds")
+                            .description("Announcement requests received")
                             .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                             .register(metrics));
     }
 
     @Operation(
             operationId = "announce",
-            summary = "Announce what one holds",
-            description = "It is a heartbeat too, and answered like one. For each content the highest (epoch, sequence)"
-                    + " stays; repeating a request changes nothing. no-key for a name without a key.")
+            summary = "Announce the chunks you hold",
+            description = "Also counts as a heartbeat, and has the same response. For each content, the"
+                    + " announcement with the highest (epoch, sequence) wins, so retries are safe. Requires a"
+                    + " key (`no-key`).")
     @Fails({ErrorCode.BAD_CONTENT_ID, ErrorCode.NO_KEY, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER})
     @PostMapping
     HeartbeatAnswer announce(

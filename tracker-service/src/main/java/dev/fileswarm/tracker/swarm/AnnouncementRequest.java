@@ -21,36 +21,34 @@ record AnnouncementRequest(
         @NotNull
         @Min(0)
         @Schema(
-                description = "Higher than any before in each run of the peer; the time of its start will do.",
+                description = "Must increase each time the peer starts. The start time is a good choice.",
                 example = "1790000000000")
         Long epoch,
 
-        @NotNull @Min(0) @Schema(description = "Rises with each request of an epoch.", example = "1")
+        @NotNull @Min(0) @Schema(description = "Must increase with each request within an epoch.", example = "1")
         Long sequence,
 
         @NotNull @Size(max = MAX_ANNOUNCEMENTS) List<@NotNull @Valid Entry> announcements,
 
-        @Schema(
-                description = "The peer holds nothing but what it announced with this epoch; what it announced with"
-                        + " earlier ones is forgotten.")
+        @Schema(description = "If true, the tracker discards all announcements from earlier epochs.")
         Boolean full) {
     static final int MAX_ANNOUNCEMENTS = 1_000;
 
-    @Schema(name = "Announcement", description = "Exactly one of map, complete and gone.")
+    @Schema(name = "Announcement", description = "Set exactly one of `map`, `complete` and `gone`.")
     record Entry(
             @NotNull @Schema(example = AnnouncementController.EXAMPLE_CONTENT)
             String content,
 
             @Schema(
-                    description = "Which chunks are held, in base64url: chunk i is bit 7 - i % 8 of byte i / 8, spare"
-                            + " bits are 0.",
+                    description = "Bitmap of the chunks held, in base64url. Chunk i is bit 7 - i % 8 of byte i / 8. Its"
+                            + " length must match the chunk count, and spare bits must be 0.",
                     nullable = true)
             String map,
 
-            @Schema(description = "true: all chunks are held.", nullable = true, example = "true")
+            @Schema(description = "True if the peer holds all chunks.", nullable = true, example = "true")
             Boolean complete,
 
-            @Schema(description = "true: none is held any more.", nullable = true)
+            @Schema(description = "True if the peer no longer holds any chunk.", nullable = true)
             Boolean gone) {}
 
     boolean isFull() {
@@ -73,7 +71,8 @@ record AnnouncementRequest(
         long said = Stream.of(complete, gone, entry.map() != null)
                 .filter(Boolean::booleanValue)
                 .count();
-        if (said != 1) throw problem(ErrorCode.VALIDATION_FAILED, field, "must have one of map, complete and gone");
+        if (said != 1)
+            throw problem(ErrorCode.VALIDATION_FAILED, field, "must have exactly one of map, complete and gone");
         try {
             ContentId content = ContentId.of(entry.content());
             int chunkCount = content.chunkCount();

@@ -61,11 +61,11 @@ class FetcherController {
 
     @Operation(
             operationId = "joinFetchers",
-            summary = "Say that one fetches a content, and hear who else does",
-            description =
-                    "Peers that know each other before they hold anything pass the first chunks on at once. Others"
-                            + " hear of the caller for half a minute, those who ask the same tracker; to stay among them, ask again."
-                            + " At random where there are more than the limit. no-key for a name without a key.")
+            summary = "Join the downloaders of a content",
+            description = "Returns other peers that are downloading the content, so that they can connect before"
+                    + " they hold any chunks. This tracker lists the caller for 30 seconds; repeat the request"
+                    + " to stay listed. If there are more than `limit`, returns a random sample. Requires a"
+                    + " key (`no-key`).")
     @Fails({ErrorCode.NO_KEY, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER})
     @PostMapping
     FetchersView join(

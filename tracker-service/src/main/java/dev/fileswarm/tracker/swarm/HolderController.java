@@ -41,14 +41,14 @@ class HolderController {
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             String content,
 
-            @Schema(description = "How many chunks the content has.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(description = "Number of chunks in the content.", requiredMode = Schema.RequiredMode.REQUIRED)
             int chunks,
 
-            @Schema(description = "By name.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(description = "Sorted by name.", requiredMode = Schema.RequiredMode.REQUIRED)
             List<HolderView> holders,
 
             @Schema(
-                    description = "Whether somebody online holds each of the chunks asked for.",
+                    description = "Whether every requested chunk has an online holder.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
             boolean available) {}
 
@@ -63,19 +63,18 @@ class HolderController {
                     requiredMode = Schema.RequiredMode.REQUIRED)
             String key,
 
-            @Schema(description = "Absent for readers that are not signed in.")
+            @Schema(description = "Omitted unless you are signed in.")
             List<PeerAddress> addresses,
 
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             boolean complete,
 
-            @Schema(description = "How many chunks.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(description = "Number of chunks held.", requiredMode = Schema.RequiredMode.REQUIRED)
             int held,
 
             @Schema(
-                    description =
-                            "Which chunks, in base64url: chunk i is bit 7 - i % 8 of byte i / 8. Absent for readers"
-                                    + " that are not signed in.")
+                    description = "Bitmap of the chunks held, in base64url. Chunk i is bit 7 - i % 8 of byte i / 8."
+                            + " Omitted unless you are signed in.")
             String map) {
         static HolderView of(Holders.Holder holder, boolean withDetails) {
             return new HolderView(
@@ -90,17 +89,15 @@ class HolderController {
 
     @Operation(
             operationId = "listHolders",
-            summary = "Who online holds a content, or some of its chunks",
-            description =
-                    "Where there are more than the limit, a random sample that prefers those with more of the chunks"
-                            + " asked for. content-not-found when nobody offers or holds it, no-such-chunk for a chunk it has"
-                            + " not.")
+            summary = "List the online holders of a content",
+            description = "If there are more than `limit`, returns a random sample that favors peers with more of"
+                    + " the requested chunks. Fails with `content-not-found` if no peer offers or holds the"
+                    + " content, and with `no-such-chunk` if a chunk number is out of range.")
     @Fails({ErrorCode.CONTENT_NOT_FOUND, ErrorCode.NO_SUCH_CHUNK})
     @GetMapping
     HoldersView list(
             @Parameter(example = AnnouncementController.EXAMPLE_CONTENT) @PathVariable ContentId content,
-            @Parameter(description = "Chunk numbers, such as 0,2,3; all chunks when absent.", example = "0")
-                    @RequestParam(required = false)
+            @Parameter(description = "Chunk numbers, such as 0,2,3 (default: all).") @RequestParam(required = false)
                     List<@NotNull Integer> chunks,
             @RequestParam(defaultValue = DEFAULT_LIMIT) @Min(1) @Max(1_000) int limit,
             Caller caller) {

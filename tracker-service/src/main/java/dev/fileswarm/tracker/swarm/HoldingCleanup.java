@@ -75,7 +75,7 @@ class HoldingCleanup {
             if (storeClock.agrees()) removeGone();
             removeOfEnded();
         } catch (RuntimeException e) {
-            LOG.debug("A sweep of holdings failed and will be repeated", e);
+            LOG.debug("Holding cleanup failed and will be retried", e);
         }
     }
 

@@ -11,7 +11,7 @@ class SwarmConfiguration {
     @Bean
     MeterBinder swarmMetrics(HoldingStore holdings) {
         return (MeterRegistry registry) -> Gauge.builder("fileswarm.holdings", () -> count(holdings))
-                .description("What peers hold, online or not; one for each peer and content")
+                .description("Holdings, one per peer and content, including those of offline peers")
                 .register(registry);
     }
 

@@ -74,6 +74,8 @@ final class BodyMaker {
     }
 
     private Object array(JsonNode schema, String field) {
+        // The tracker dials these addresses, like a host below.
+        if (field.equals("addresses")) return List.of();
         List<Object> array = new ArrayList<>();
         for (int i = random.nextInt(4); i >= 0; i--) array.add(value(schema.path("items"), field));
         return array;

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Compares answers with what the contract says of their operation. */
 public final class ContractCheck {
@@ -51,6 +52,11 @@ public final class ContractCheck {
         return reference.isEmpty() ? schema : contract.at(reference.substring(1));
     }
 
+    /** Returns the ways in which a value violates a schema of the contract. */
+    List<String> violations(JsonNode schema, JsonNode value) {
+        return SchemaCheck.findings(contract, schema, value);
+    }
+
     /** What does not fit; empty when all does. */
     public List<String> findings(Operation operation, int status, String type, String body) {
         JsonNode response = operation.node().path("responses").path(String.valueOf(status));
@@ -77,16 +83,25 @@ public final class ContractCheck {
     /** What does not fit a problem that no operation answers, such as that there is none at that path. */
     public List<String> problemFindings(int status, String type, String body) {
         if (!type.equals("application/problem+json")) return List.of("as " + type);
-        JsonNode all = contract.at("/components/examples");
+
         List<String> findings = new ArrayList<>(fit(contract.at("/components/schemas/Problem"), body));
-        if (findings.isEmpty()) problem(status, body, all).forEach(findings::add);
+        if (findings.isEmpty()) problem(status, body, samples()).forEach(findings::add);
         return findings;
+    }
+
+    /** The contract's sample of every problem, by code. */
+    private JsonNode samples() {
+        ObjectNode samples = JSON.createObjectNode();
+        contract.at("/components/examples").forEachEntry((code, example) -> samples.set(code, example.path("value")));
+        for (JsonNode sample : contract.at("/components/schemas/Problem/examples"))
+            samples.set(sample.path("code").asString(), sample);
+        return samples;
     }
 
     private Stream<String> problem(int status, String body, JsonNode examples) {
         JsonNode problem = JSON.readTree(body);
         String code = problem.path("code").asString();
-        JsonNode known = contract.at("/components/examples").path(code).path("value");
+        JsonNode known = samples().path(code);
         return Stream.of(
                         examples.has(code) ? null : "a code that the contract does not have there",
                         problem.path("status").asInt() == status ? null : "another status in the body",

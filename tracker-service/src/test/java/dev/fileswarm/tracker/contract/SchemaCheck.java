@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -29,10 +30,35 @@ final class SchemaCheck {
             findings.add(at + " is " + value + ", not " + types(resolved).toList());
             return;
         }
+        checkCombinations(at, resolved, value);
+        if (value.isNumber()) checkRange(at, resolved, value);
         if (value.isObject()) checkObject(at, resolved, value);
         if (value.isArray())
             for (int i = 0; i < value.size(); i++) check(at + "[" + i + "]", resolved.path("items"), value.get(i));
         if (value.isString()) checkText(at, resolved, value.asString());
+    }
+
+    private void checkCombinations(String at, JsonNode schema, JsonNode value) {
+        if (schema.has("const") && !schema.get("const").equals(value))
+            findings.add(at + " is not " + schema.get("const"));
+        if (schema.has("not") && matches(schema.get("not"), value)) findings.add(at + " is excluded");
+        if (schema.has("if") && matches(schema.get("if"), value)) check(at, schema.path("then"), value);
+        if (schema.has("oneOf")
+                && schema.get("oneOf")
+                                .valueStream()
+                                .filter(option -> matches(option, value))
+                                .count()
+                        != 1) findings.add(at + " does not match exactly one option");
+    }
+
+    private boolean matches(JsonNode schema, JsonNode value) {
+        return findings(contract, schema, value).isEmpty();
+    }
+
+    private void checkRange(String at, JsonNode schema, JsonNode value) {
+        if (value.asDouble() < schema.path("minimum").asDouble(Double.NEGATIVE_INFINITY)
+                || value.asDouble() > schema.path("maximum").asDouble(Double.POSITIVE_INFINITY))
+            findings.add(at + " is out of range: " + value);
     }
 
     private JsonNode resolve(JsonNode schema) {
@@ -45,14 +71,19 @@ final class SchemaCheck {
             if (!value.has(required.asString())) findings.add(at + " lacks " + required.asString());
         value.propertyNames().forEach(name -> {
             JsonNode property = schema.path("properties").path(name);
-            if (property.isMissingNode()) findings.add(at + "." + name + " is not in the contract");
-            else check(at + "." + name, property, value.get(name));
+            if (property.isMissingNode()) property = schema.path("additionalProperties");
+            if (property.isObject()) check(at + "." + name, property, value.get(name));
+            else if (schema.has("type")) findings.add(at + "." + name + " is not in the contract");
         });
     }
 
     private void checkText(String at, JsonNode schema, String text) {
         if (schema.path("format").asString("").equals("date-time") && !isInstant(text))
             findings.add(at + " is no time in UTC: " + text);
+        if (!Pattern.compile(schema.path("pattern").asString("")).matcher(text).find())
+            findings.add(at + " does not match its pattern: " + text);
+        if (text.codePointCount(0, text.length()) > schema.path("maxLength").asInt(Integer.MAX_VALUE))
+            findings.add(at + " is too long");
         JsonNode allowed = schema.path("enum");
         if (!allowed.isMissingNode()
                 && allowed.valueStream().noneMatch(one -> one.asString().equals(text)))

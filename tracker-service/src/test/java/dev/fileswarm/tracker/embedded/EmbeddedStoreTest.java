@@ -291,7 +291,7 @@ class EmbeddedStoreTest {
             assertThat(first.connectionString()).startsWith("mongodb://127.0.0.1:");
             assertThatThrownBy(() -> EmbeddedStore.open(folder))
                     .isInstanceOf(EmbeddedStoreException.class)
-                    .hasMessageContaining("open in another process")
+                    .hasMessageContaining("in use by another process")
                     .hasMessageContaining("fileswarm store");
         }
         EmbeddedStore.open(folder).close();

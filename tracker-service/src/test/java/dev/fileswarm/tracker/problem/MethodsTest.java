@@ -66,7 +66,7 @@ class MethodsTest {
             RawHttp.Answer answer = send(method, path.getKey());
             assertThat(answer.status()).as(path.getKey()).isEqualTo(405);
             assertThat(answer.body())
-                    .contains("\"method-not-allowed\"", "What does: " + String.join(", ", path.getValue()) + ".");
+                    .contains("\"method-not-allowed\"", "Allowed methods: " + String.join(", ", path.getValue()) + ".");
             assertThat(allowed(answer)).as(path.getKey()).isEqualTo(path.getValue());
         }
     }

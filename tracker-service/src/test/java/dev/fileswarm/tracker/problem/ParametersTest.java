@@ -41,28 +41,28 @@ class ParametersTest {
             strings = {"", "=", "=x", "=1.5", "=%2B5", "=1%200", "=0x10", "=99999999999999", "=-99999999999999", "=1_0"
             })
     void a_number_is_in_digits_and_in_its_range(String value) {
-        isRefused("offers", "limit", value, "must be a whole number from 1 to 1000");
-        isRefused("peers", "limit", value, "must be a whole number from 1 to 1000");
-        isRefused("HOLDERS", "limit", value, "must be a whole number from 1 to 1000");
+        isRefused("offers", "limit", value, "must be an integer from 1 to 1000");
+        isRefused("peers", "limit", value, "must be an integer from 1 to 1000");
+        isRefused("HOLDERS", "limit", value, "must be an integer from 1 to 1000");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "=", "=x", "=99999999999999999999", "=-99999999999999999999"})
     void so_is_a_size(String value) {
-        isRefused("offers", "minSize", value, "must be a whole number from 0 to 9223372036854775807");
-        isRefused("offers", "maxSize", value, "must be a whole number from 0 to 9223372036854775807");
+        isRefused("offers", "minSize", value, "must be an integer from 0 to 9223372036854775807");
+        isRefused("offers", "maxSize", value, "must be an integer from 0 to 9223372036854775807");
     }
 
     @ParameterizedTest
     @CsvSource({"limit,0", "limit,-1", "limit,1001", "limit,2147483647"})
     void a_number_out_of_its_range_is_told_the_range(String parameter, String value) {
-        isRefused("offers", parameter, "=" + value, "must be a whole number from 1 to 1000");
+        isRefused("offers", parameter, "=" + value, "must be an integer from 1 to 1000");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "=", "=x", "=0x1", "=1,,2", "=99999999999999"})
     void a_list_of_numbers_has_nothing_else(String value) {
-        isRefused("HOLDERS", "chunks", value, "must be whole numbers up to 2147483647, with commas between them");
+        isRefused("HOLDERS", "chunks", value, "must be comma-separated integers up to 2147483647");
     }
 
     @Test

@@ -158,7 +158,7 @@ class ProblemsTest {
                     .orElseThrow();
             RawHttp.Answer answer = RawHttp.read(refused.getInputStream());
             assertThat(answer.status()).isEqualTo(429);
-            assertThat(answer.body()).contains("memory");
+            assertThat(answer.body()).contains("busy");
             assertThat(answer.headers()).containsKey("retry-after");
             api().post("/api/v1/challenges", Map.of()).isProblem(400, "validation-failed"); // small ones are heard
         } finally {

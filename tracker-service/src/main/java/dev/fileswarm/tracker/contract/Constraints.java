@@ -1,0 +1,103 @@
+package dev.fileswarm.tracker.contract;
+
+import static java.util.Map.entry;
+
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.parameters.Parameter;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
+import org.springframework.stereotype.Component;
+
+/**
+ * Adds to the contract the rules for requests that annotations do not show. Value types enforce these rules, because each
+ * has an error code of its own, and bean validation has only one.
+ */
+@NullMarked
+@Component
+class Constraints implements GlobalOpenApiCustomizer {
+    /** Rules by the name of a parameter or request field. A key {@code OWNER.NAME} overrides one for a tag or schema. */
+    private static final Map<String, Consumer<Schema<?>>> RULES = Map.ofEntries(
+            entry("name", ValueSchemas::peerName),
+            entry("owner", ValueSchemas::peerName),
+            entry("to", ValueSchemas::peerName),
+            entry("offers.name", ValueSchemas::fileName),
+            entry("NewOffer.name", ValueSchemas::fileName),
+            entry("artifacts.name", ValueSchemas::artifactName),
+            entry("artifacts.tag", ValueSchemas::tagName),
+            entry("content", ValueSchemas::contentId),
+            entry("body", ValueSchemas::contentId),
+            entry("tree", ValueSchemas::treeId),
+            entry("attributes", ValueSchemas::attributes),
+            entry("time", ValueSchemas::versionTime),
+            entry("message", ValueSchemas::versionMessage),
+            entry("text", ValueSchemas::messageText),
+            entry("q", ValueSchemas::searchQuery),
+            entry("after", ValueSchemas::cursor),
+            entry("since", ValueSchemas::duration),
+            entry("key", ValueSchemas::publicKey),
+            entry("map", ValueSchemas::base64Url),
+            entry("chunks", ValueSchemas::chunkNumbers),
+            entry("tcpPort", ValueSchemas::port),
+            entry("udpPort", ValueSchemas::port));
+
+    /** Schemas that are parts of requests, besides those whose names end in "Request". */
+    private static final Set<String> REQUEST_PARTS = Set.of("NewOffer", "Announcement");
+
+    @Override
+    public void customise(OpenAPI contract) {
+        var schemas = contract.getComponents().getSchemas();
+        schemas.forEach((name, schema) -> {
+            if (name.endsWith("Request") || REQUEST_PARTS.contains(name)) constrainRequest(name, schema);
+        });
+        ValueSchemas.oneHolding(Objects.requireNonNull(schemas.get("Announcement")));
+        ValueSchemas.proofWithKey(Objects.requireNonNull(schemas.get("RegisterRequest")));
+        // The body of a heartbeat is optional.
+        allowNull(Objects.requireNonNull(schemas.get("HeartbeatRequest")));
+
+        contract.getPaths().values().forEach(path -> path.readOperations().forEach(Constraints::constrainParameters));
+    }
+
+    private static void constrainRequest(String owner, Schema<?> request) {
+        request.setAdditionalProperties(false);
+        List<String> required = Objects.requireNonNullElse(request.getRequired(), List.of());
+        request.getProperties().forEach((name, property) -> {
+            constrain(owner, name, property);
+            // The tracker reads null as an absent field.
+            if (!required.contains(name) && property.getTypes() != null) allowNull(property);
+        });
+    }
+
+    private static void constrainParameters(Operation operation) {
+        if (operation.getParameters() == null) return;
+        for (Parameter parameter : operation.getParameters())
+            constrain(operation.getTags().getFirst(), parameter.getName(), parameter.getSchema());
+    }
+
+    /** A pattern from an annotation takes precedence over a rule. */
+    private static void constrain(String owner, String name, Schema<?> schema) {
+        if (schema.getItems() != null) anchorPattern(schema.getItems());
+
+        Consumer<Schema<?>> rule = RULES.getOrDefault(owner + "." + name, RULES.get(name));
+        if (schema.getPattern() == null && rule != null) rule.accept(schema);
+        else anchorPattern(schema);
+    }
+
+    private static void anchorPattern(Schema<?> schema) {
+        String pattern = schema.getPattern();
+        if (pattern != null && !pattern.startsWith("^")) ValueSchemas.require(schema, pattern);
+    }
+
+    private static void allowNull(Schema<?> schema) {
+        Set<String> types = new LinkedHashSet<>(schema.getTypes());
+        types.add("null");
+        schema.setTypes(types);
+    }
+}
