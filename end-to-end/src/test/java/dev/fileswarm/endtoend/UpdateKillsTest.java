@@ -67,7 +67,7 @@ class UpdateKillsTest {
     private static Path version(Network network, int number) throws IOException {
         String name = "version-" + number;
         for (int file = 0; file < FILES; file++) network.file(name + "/files/" + file, 2_000, number * FILES + file);
-        network.file(name + "/only-" + number + "/file", 10, number);
+        network.file(name + "/added-" + number + "/file", 10, number);
         return network.file(name + "/large", 2 << 20, 0).getParent();
     }
 

@@ -19,8 +19,30 @@ public final class Placement {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         } catch (AtomicMoveNotSupportedException e) {
-            Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
+            copyAndRename(from, to);
         }
+    }
+
+    /** For a target on another mount, such as a container's volume. The copy has a fixed name, so a retry takes it over. */
+    private static void copyAndRename(Path from, Path to) throws IOException {
+        Path copy = to.resolveSibling(".fileswarm.00000000.part");
+        try {
+            Files.copy(
+                    from,
+                    copy,
+                    StandardCopyOption.REPLACE_EXISTING,
+                    StandardCopyOption.COPY_ATTRIBUTES,
+                    LinkOption.NOFOLLOW_LINKS);
+            if (!Files.isSymbolicLink(copy)) {
+                try (SteadyFile opened = SteadyFile.openForReading(copy)) {
+                    opened.force(true);
+                }
+            }
+            Files.move(copy, to, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(copy);
+        }
+        Files.delete(from);
     }
 
     /**

@@ -321,6 +321,82 @@ class TreeUpdatesTest {
     }
 
     @Test
+    void files_of_an_unfinished_update_do_not_pass_for_edits_of_the_former_version() throws Exception {
+        ArtifactVersion first = push();
+        get(first);
+        Files.write(source.resolve("a-added"), bytes(10));
+        Files.write(source.resolve("config"), bytes(120));
+        Files.write(source.resolve("docs/b"), bytes(10));
+        ArtifactVersion second = push();
+        try (SmallDisk _ = SmallDisk.mount(target.resolve("docs"), 16)) {
+            Files.write(target.resolve("docs/filler"), new byte[16 * KIB]);
+            assertThat(failureOf(() -> get(second)).code()).isEqualTo("disk-full");
+            assertThat(target.resolve("config")).hasSameBinaryContentAs(source.resolve("config"));
+        }
+
+        assertThat(failureOf(() -> get(first))).hasMessageContaining("\"config\"");
+        get(second);
+
+        assertUpdated();
+    }
+
+    @Test
+    void a_folder_that_is_a_mount_point_is_updated() throws Exception {
+        get(push());
+        Path held = Files.move(target, folder.resolve("held"));
+        try (SmallDisk _ = SmallDisk.mount(Files.createDirectory(target), 5_000)) {
+            Files.copy(held.resolve("config"), target.resolve("config"));
+            Files.write(source.resolve("config"), bytes(120));
+
+            get(push());
+
+            assertUpdated();
+            ben.withdraw(List.of(target.toString()));
+        }
+    }
+
+    @Test
+    void another_part_of_another_version_is_refused() throws Exception {
+        get(push());
+        Files.write(source.resolve("config"), bytes(120));
+        ArtifactVersion second = push();
+
+        assertThat(failureOf(() -> ben.fetch(request(second, target, false, List.of("docs/")), NOBODY)))
+                .hasMessageContaining("would mix two versions");
+    }
+
+    @Test
+    void an_update_that_needs_no_data_is_applied_although_it_was_to_pause() throws Exception {
+        get(push());
+        Files.move(source.resolve("big.bin"), source.resolve("renamed.bin"));
+
+        assertThat(ben.fetch(request(push(), target).pausedAfter(50), NOBODY).complete())
+                .isTrue();
+        assertUpdated();
+    }
+
+    @Test
+    void a_kept_file_that_is_edited_during_a_pause_is_neither_served_nor_blamed_on_a_peer() throws Exception {
+        get(push());
+        Files.write(source.resolve("more.bin"), bytes(2 * MIB));
+        ArtifactVersion second = push();
+        ben.fetch(request(second, target).pausedAfter(70), NOBODY);
+        Files.write(target.resolve("big.bin"), bytes(3 * MIB));
+        FetchRequest fromBen =
+                new FetchRequest(second.body(), "chunk", folder.toString(), List.of(0), "ben", false, 2L, null);
+        Await.until(() -> agents.chunksHeld("ben", second.body()) > 0);
+        List<AgentEvent> events = new CopyOnWriteArrayList<>();
+
+        failureOf(() -> agents.agent("cleo").fetch(fromBen, events::add));
+        ben.fetch(request(second, target, true, List.of()), events::add);
+
+        assertThat(events)
+                .noneMatch(event ->
+                        event instanceof AgentEvent.Note note && note.text().contains("bad"));
+        assertUpdated();
+    }
+
+    @Test
     void a_paused_update_changes_nothing_and_outlives_a_restart() throws Exception {
         get(push());
         Map<String, String> before = describe(target);

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.store.PartFile;
+import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tree.InvalidIndexException;
 import dev.fileswarm.agent.tree.TreeId;
 import dev.fileswarm.agent.tree.TreeIndex;
@@ -25,7 +26,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +93,7 @@ public final class TreeIndexes {
             download.id().requireWithinLimits();
             owners.remember(download);
             Path file = fileOf(download.id());
-            ensureCached(download, job, listener, wireBytes);
+            ensureCached(download, Plans.of(download.request(), download.id().index()), file, job, listener, wireBytes);
             Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
             TreeIndex index = TreeIndex.open(file);
             if (download.isDescribedBy(index)) return index;
@@ -104,21 +104,27 @@ public final class TreeIndexes {
         }
     }
 
-    /** Waits while another caller fetches the same index. */
-    private void ensureCached(TreeDownload download, JobControl job, AgentListener listener, LongConsumer wireBytes)
+    /** Waits while another caller fetches the same content. */
+    private void ensureCached(
+            TreeDownload download,
+            DownloadPlan plan,
+            Path file,
+            JobControl job,
+            AgentListener listener,
+            LongConsumer wireBytes)
             throws AgentException, IOException, InterruptedException {
-        Path file = fileOf(download.id());
-        Long timeoutSeconds = download.request().patienceSeconds();
+
         long startNanos = System.nanoTime();
-        while (!Files.exists(file) || !TreeId.of(file).equals(download.id())) {
+        while (!Files.exists(file) || !new StreamHasher().hash(file).equals(plan.content())) {
             try {
-                wireBytes.accept(transfer(
-                        download, Plans.of(download.request(), download.id().index()), file, job, listener));
+                wireBytes.accept(transfer(download, plan, file, job, listener));
                 return;
             } catch (AgentException e) {
                 if (!e.is(ErrorCode.CONTENT_BEING_FETCHED)) throw e;
             }
-            if (timeoutSeconds != null && System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(timeoutSeconds)) {
+            if (plan.patience()
+                    .filter(timeout -> System.nanoTime() - startNanos > timeout.toNanos())
+                    .isPresent()) {
                 throw new AgentException(
                         ErrorCode.NO_SOURCE,
                         "gave up: the index of " + download.tree().reference() + " has not arrived",
@@ -152,19 +158,16 @@ public final class TreeIndexes {
         if (content == null) return Optional.empty();
         Path file = fileOfCutList(content);
         try {
-            if (!Files.exists(file) || !new StreamHasher().hash(file).equals(content)) {
-                Files.deleteIfExists(file);
-                DownloadPlan plan = Plans.of(download.request(), content)
-                        .patience(isNeeded ? NEEDED_CUT_LIST_TIMEOUT : SPARE_CUT_LIST_TIMEOUT);
-                wireBytes.accept(transfer(download, plan, file, job, listener));
-            }
+            DownloadPlan plan = Plans.of(download.request(), content)
+                    .patience(isNeeded ? NEEDED_CUT_LIST_TIMEOUT : SPARE_CUT_LIST_TIMEOUT);
+            ensureCached(download, plan, file, job, listener, wireBytes);
             Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
             return Optional.of(new MetadataSource(content, file));
-        } catch (AgentException e) {
+        } catch (AgentException | StoreException e) {
             log.info("The cut list of {} was not fetched: {}", download.tree().reference(), e.getMessage());
             if (isNeeded)
                 listener.on(new AgentEvent.Note(
-                        "changed files are downloaded whole: no peer online has the version's cut list"));
+                        "changed files are downloaded whole, since the version's cut list is unavailable"));
             return Optional.empty();
         }
     }

@@ -186,7 +186,7 @@ final class TreeTarget implements JobTarget {
                     job,
                     files.addTo(listener, part));
             FetchReport report = FetchReports.of(part, summary, foundBytes);
-            if (request.firstPercent() != null) return new JobResult(report, false);
+            if (request.firstPercent() != null && !part.isComplete()) return new JobResult(report, false);
             isPlacing = true;
             place(part, needed, arrival, update, job);
             return delivered(report, download, files, arrival.index());
@@ -204,6 +204,7 @@ final class TreeTarget implements JobTarget {
         StagedTree staged = (StagedTree) part.data();
         Manifest manifest = part.manifest().orElseThrow();
         staged.complete(manifest, update.plan().orElse(null), request.umask(), (_, _) -> job.requireWanted());
+        update.beginReplacing();
         part.finish(request.force(), needed);
         seeder.seed(arrival, staged.metadata(), manifest);
     }

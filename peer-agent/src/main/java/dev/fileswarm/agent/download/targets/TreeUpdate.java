@@ -2,12 +2,16 @@ package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.reuse.ReuseMap;
 import dev.fileswarm.agent.tree.reuse.ReuseSearch;
 import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.LeasedCopy;
+import dev.fileswarm.agent.tree.share.TreeCopy;
+import dev.fileswarm.agent.tree.staging.FormerVersion;
 import dev.fileswarm.agent.tree.staging.KeptFiles;
 import dev.fileswarm.agent.tree.staging.UntouchedFiles;
 import dev.fileswarm.agent.tree.staging.UpdatePlan;
@@ -39,6 +43,7 @@ final class TreeUpdate implements AutoCloseable {
     /** Null if the target is created as a whole, or was found equal without a record. */
     private @Nullable UpdatePlan plan;
 
+    private @Nullable LeasedCopy former;
     private boolean isUpToDate;
 
     TreeUpdate(TreeDownload download, TreeIndex index, HeldTrees heldTrees, HashProgress progress) {
@@ -57,25 +62,39 @@ final class TreeUpdate implements AutoCloseable {
         Optional<LeasedCopy> recorded =
                 hasRightKind ? heldTrees.downloadedTo(target, download.tree().artifact()) : Optional.empty();
         recorded.ifPresent(leases::add);
-        Optional<LeasedCopy> former = recorded.filter(copy -> copy.index().isSingleFile() == index.isSingleFile());
-        if (former.isEmpty() && !force) {
+        former = recorded.filter(copy -> copy.index().isSingleFile() == index.isSingleFile())
+                .orElse(null);
+        if (former == null && !force) {
             ExistingTarget.requireEqual(download, index, progress);
             isUpToDate = true;
         } else if (hasRightKind) {
-            plan = UpdatePlan.make(
-                    index,
-                    download.filter(),
-                    target,
-                    former.map(LeasedCopy::asFormerVersion).orElse(null),
-                    force,
-                    progress);
-            boolean isRecorded = former.filter(
-                            copy -> copy.record().tree().equals(download.tree().id()))
-                    .isPresent();
+            if (former != null && !force) requireOneVersion(former.record());
+            FormerVersion before = former == null ? null : former.asFormerVersion(download.id());
+            plan = UpdatePlan.make(index, download.filter(), target, before, force, progress);
+            boolean isRecorded = former != null
+                    && former.record().tree().equals(download.tree().id());
             isUpToDate = plan.changesNothing() && (isRecorded || plan.edited().count() == 0);
         } else {
             ExistingTarget.requireNoFolder(target);
         }
+    }
+
+    /** Updating another part than was downloaded would leave files of two versions, of which only one can be recorded. */
+    private void requireOneVersion(TreeCopy recorded) throws AgentException {
+        TreeRequest wanted = download.tree();
+        boolean isSamePart = recorded.include().equals(wanted.include())
+                && recorded.exclude().equals(wanted.exclude());
+        if (isSamePart || download.filter().selectsAll() || recorded.tree().equals(wanted.id())) return;
+        throw new AgentException(
+                ErrorCode.FILE_EXISTS,
+                download.request().target() + " holds v" + recorded.version()
+                        + ", and updating only this part would mix two versions",
+                "use the patterns of the earlier download or none, or choose another name (-o NAME)");
+    }
+
+    /** Call this before the first file of the target is replaced. */
+    void beginReplacing() throws IOException {
+        if (former != null && !former.record().tree().equals(download.tree().id())) former.beginUpdate(download.id());
     }
 
     /** Whether nothing has to be written. */
@@ -110,6 +129,7 @@ final class TreeUpdate implements AutoCloseable {
         held.forEach(search::findEqualFilesIn);
         if (plan != null) {
             search.addCandidates(plan.replacedLargeFiles());
+            search.searchPaths(plan.equalAddedFiles());
         } else if (!held.isEmpty()
                 && held.getFirst().record().artifact().equals(download.tree().artifact())) {
             search.addChangedFilesOf(held.getFirst());

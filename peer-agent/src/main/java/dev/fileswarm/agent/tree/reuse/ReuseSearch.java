@@ -4,11 +4,13 @@ import dev.fileswarm.agent.hash.BlockReader;
 import dev.fileswarm.agent.hash.ContentHasher;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.model.ChunkLayout;
+import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.staging.KeptFiles;
 import dev.fileswarm.agent.tree.staging.UpdatePlan;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -65,7 +67,8 @@ public final class ReuseSearch {
     public void findEqualFilesIn(HeldTree tree) {
         if (equalFiles.isComplete()) return;
         BlockReader body = (into, offset) -> {
-            TreeEntry.File file = tree.index().filesIn(offset, 1).getFirst();
+            TreeEntry.File file =
+                    tree.index().filesIn(offset, 1).stream().findFirst().orElseThrow(EOFException::new);
             Path path = tree.findUnchanged(file).orElseThrow(() -> new IOException(file.path() + " has changed"));
             new LocalFile(path).read(into, offset - file.bodyOffset());
         };
@@ -124,6 +127,8 @@ public final class ReuseSearch {
         Files.walkFileTree(path.toRealPath(), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                // Closing the map of a running download would release its lock.
+                if (LeftFile.isUnfinished(file)) return FileVisitResult.CONTINUE;
                 if (attributes.isRegularFile()) files.add(file);
                 else if (Files.isRegularFile(file)) files.add(file.toRealPath());
                 return FileVisitResult.CONTINUE;

@@ -12,7 +12,10 @@ import dev.fileswarm.agent.tree.TreeMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -45,6 +48,24 @@ record CopyFolder(Path path) {
 
     private Path recordFile() {
         return path.resolve("copy.json");
+    }
+
+    FileTime savedAt() throws IOException {
+        return Files.getLastModifiedTime(recordFile());
+    }
+
+    /** The ids of the trees that updates have begun to write over this copy. A finished update deletes this folder. */
+    List<String> begunUpdates() throws IOException {
+        return Files.exists(updatesFile()) ? Files.readAllLines(updatesFile()) : List.of();
+    }
+
+    void addBegunUpdate(String treeId) throws IOException {
+        Set<String> ids = new LinkedHashSet<>(begunUpdates());
+        if (ids.add(treeId)) PrivateFiles.write(updatesFile(), String.join("\n", ids) + "\n");
+    }
+
+    private Path updatesFile() {
+        return path.resolve("begun-updates");
     }
 
     TreeMetadata metadata() {

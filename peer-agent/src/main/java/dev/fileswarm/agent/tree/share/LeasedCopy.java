@@ -1,18 +1,23 @@
 package dev.fileswarm.agent.tree.share;
 
+import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreeId;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.reuse.HeldTree;
 import dev.fileswarm.agent.tree.staging.FormerVersion;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** A served copy of a tree, kept open while a download draws on it. Thread-safe. */
 public final class LeasedCopy implements HeldTree {
     private final TreeCopy record;
+    private final CopyFolder folder;
     private final CopyHandle.Lease lease;
 
-    LeasedCopy(TreeCopy record, CopyHandle.Lease lease) {
+    LeasedCopy(TreeCopy record, CopyFolder folder, CopyHandle.Lease lease) {
+        this.folder = folder;
         this.record = record;
         this.lease = lease;
     }
@@ -21,8 +26,16 @@ public final class LeasedCopy implements HeldTree {
         return record;
     }
 
-    public FormerVersion asFormerVersion() {
-        return lease.copy().asFormerVersion();
+    /** Describes this copy for an update to a tree. An unfinished update to another tree makes the record inaccurate. */
+    public FormerVersion asFormerVersion(TreeId next) throws IOException {
+        boolean isSettled = folder.begunUpdates().stream().allMatch(next.toString()::equals);
+        PathFilter downloaded = PathFilter.of(record.include(), record.exclude());
+        return lease.copy().asFormerVersion(entry -> isSettled && downloaded.selects(entry));
+    }
+
+    /** Records durably that files of another tree are about to replace those of this copy. */
+    public void beginUpdate(TreeId next) throws IOException {
+        folder.addBegunUpdate(next.toString());
     }
 
     @Override

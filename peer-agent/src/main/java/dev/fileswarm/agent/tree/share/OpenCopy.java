@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The files of a {@link TreeCopy}, seen through its open metadata. Thread-safe. */
 final class OpenCopy implements Closeable {
@@ -80,8 +81,8 @@ final class OpenCopy implements Closeable {
         return manifest;
     }
 
-    FormerVersion asFormerVersion() {
-        return new FormerVersion(index, blockHashes, identities);
+    FormerVersion asFormerVersion(Predicate<TreeEntry> isAccurate) {
+        return new FormerVersion(index, blockHashes, identities, isAccurate);
     }
 
     Optional<Path> findUnchanged(TreeEntry.File file) {

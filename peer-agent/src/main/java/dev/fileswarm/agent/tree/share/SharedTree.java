@@ -98,7 +98,7 @@ final class SharedTree implements ContentSource {
     }
 
     LeasedCopy lease() throws IOException {
-        return new LeasedCopy(copy, handle.lease());
+        return new LeasedCopy(copy, folder, handle.lease());
     }
 
     @Override

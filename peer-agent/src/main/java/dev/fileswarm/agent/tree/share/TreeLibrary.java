@@ -54,6 +54,19 @@ public final class TreeLibrary implements AutoCloseable {
             if (copyFolder.hasRecord()) load(copyFolder).ifPresent(copy -> serve(copy, copyFolder));
             else delete(copyFolder);
         }
+        for (SharedTree tree : trees) {
+            if (isSuperseded(tree)) remove(tree);
+        }
+    }
+
+    /** An agent that ends just after an update has recorded the new version, but not yet deleted the former record. */
+    private boolean isSuperseded(SharedTree tree) throws IOException {
+        for (SharedTree other : trees) {
+            boolean isRival = other.copy().origin() == TreeCopy.Origin.DOWNLOADED
+                    && other.copy().replaces(tree.copy());
+            if (isRival && other.folder().savedAt().compareTo(tree.folder().savedAt()) > 0) return true;
+        }
+        return false;
     }
 
     /** Returns the words of {@code withdraw} that name no copy, for a home whose agent is not running. */

@@ -2,7 +2,14 @@ package dev.fileswarm.agent.tree.staging;
 
 import dev.fileswarm.agent.tree.BlockHashFile;
 import dev.fileswarm.agent.tree.FileIdentityTable;
+import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
+import java.util.function.Predicate;
 
-/** The record of the version that was downloaded to a target, which an update starts from. */
-public record FormerVersion(TreeIndex index, BlockHashFile blockHashes, FileIdentityTable identities) {}
+/**
+ * The record of the version that was downloaded to a target, which an update starts from.
+ *
+ * @param isAccurate holds for the entries where any difference on disk must be the user's doing, and not another download's
+ */
+public record FormerVersion(
+        TreeIndex index, BlockHashFile blockHashes, FileIdentityTable identities, Predicate<TreeEntry> isAccurate) {}

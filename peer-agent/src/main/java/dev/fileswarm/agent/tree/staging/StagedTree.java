@@ -56,12 +56,13 @@ public final class StagedTree implements PartData {
     private final TreeIndex index;
     private final BlockHashFile blockHashes;
     private final Spill spill;
+    private final KeptData keptData;
 
     /** By file number; a resumed staging folder has all its files. */
     @GuardedBy("itself")
     private final BitSet created = new BitSet();
 
-    /** Chunks whose hashes were computed from received bytes that a kept file, not the staging folder, is said to have. */
+    /** Chunks for which bytes arrived that differ from those of a kept file, and were dropped. */
     private final Set<ChunkIndex> unwritten = ConcurrentHashMap.newKeySet();
 
     // Set by complete() for finish().
@@ -87,6 +88,7 @@ public final class StagedTree implements PartData {
         this.written = untouched.written(selection.filter());
         this.index = index;
         this.spill = new Spill(staging.spill());
+        this.keptData = new KeptData(FileIdentity.of(staging.untouched()).changedNanos());
         this.root = staging.content();
         if (staging.isResumed()) created.set(0, index.fileCount());
         this.blockHashes = BlockHashFile.open(staging.blockHashes());
@@ -113,8 +115,8 @@ public final class StagedTree implements PartData {
             UntouchedFiles untouched = planned == null ? UntouchedFiles.load(staging.untouched()) : planned;
             PathFilter written = untouched.written(selection.filter());
             Preflight.check(index, written, staging);
-            untouched.save(staging.untouched());
             staging.prepare(index, selection, written, heartbeat);
+            untouched.save(staging.untouched());
             return new StagedTree(staging, target, selection, untouched, index);
         } catch (IOException | RuntimeException e) {
             index.close();
@@ -141,7 +143,8 @@ public final class StagedTree implements PartData {
             @Override
             public void selected(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
                 if (isKept(file)) {
-                    unwritten.add(chunkAt(file.bodyOffset() + fileOffset));
+                    if (!keptData.has(path, file, fileOffset, part))
+                        unwritten.add(chunkAt(file.bodyOffset() + fileOffset));
                     return;
                 }
                 StagedFiles.write(path, file, wasCreated(file), part, fileOffset);
@@ -160,6 +163,10 @@ public final class StagedTree implements PartData {
         access(into, offset, new Access() {
             @Override
             public void selected(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+                if (isKept(file)) {
+                    keptData.read(path, fileOffset, part);
+                    return;
+                }
                 try (SteadyFile opened = SteadyFile.openForReading(path)) {
                     opened.read(part, fileOffset);
                 }
@@ -303,13 +310,7 @@ public final class StagedTree implements PartData {
     }
 
     private StoreException changed() {
-        if (!untouched.kept().isEmpty()) {
-            return new StoreException(
-                    StoreException.Kind.DISK_FAILED,
-                    target,
-                    "a file in " + target + " or its staging folder has changed since it was verified",
-                    "repeat the command; if it fails again, add --force, which checks every file");
-        }
+        if (!untouched.kept().isEmpty()) return KeptData.changed(target);
         return new StoreException(
                 StoreException.Kind.DISK_FAILED,
                 staging.path(),

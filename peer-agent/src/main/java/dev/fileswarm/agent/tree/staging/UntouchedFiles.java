@@ -33,10 +33,7 @@ public record UntouchedFiles(BitSet kept, BitSet edited) {
 
     void save(Path file) throws IOException {
         HexFormat hex = HexFormat.of();
-        if (equals(none())) Files.deleteIfExists(file);
-        else
-            PrivateFiles.write(
-                    file, hex.formatHex(kept.toByteArray()) + "\n" + hex.formatHex(edited.toByteArray()) + "\n");
+        PrivateFiles.write(file, hex.formatHex(kept.toByteArray()) + "\n" + hex.formatHex(edited.toByteArray()) + "\n");
     }
 
     static UntouchedFiles load(Path file) throws IOException {

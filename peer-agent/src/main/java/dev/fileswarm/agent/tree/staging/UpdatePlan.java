@@ -68,6 +68,7 @@ public final class UpdatePlan {
     private final KeptFiles kept;
     private final BitSet edited = new BitSet();
     private final List<Path> replacedLargeFiles = new ArrayList<>();
+    private final List<Path> equalAddedFiles = new ArrayList<>();
 
     private UpdatePlan(TreeIndex index, PathFilter filter, Path target, @Nullable FormerVersion former, boolean force) {
         this.index = index;
@@ -102,8 +103,9 @@ public final class UpdatePlan {
         throw new StoreException(
                 StoreException.Kind.EXISTS,
                 target,
-                "the update would overwrite or remove your changes in " + target + ": " + conflicts,
-                "move those files away, or add --force to discard the changes; nothing has been changed");
+                "the update would overwrite or remove files in " + target + " that differ from the downloaded version: "
+                        + conflicts,
+                "move those files away, or add --force to discard them");
     }
 
     private void examine(ProgressCounter progress) throws IOException, InterruptedException {
@@ -121,6 +123,8 @@ public final class UpdatePlan {
             if (pair.next() instanceof TreeEntry.File file) {
                 if (found != null && step == Step.KEEP) kept.add(file, found.recorded());
                 if (step == Step.LEAVE) edited.set(file.number());
+                if (found != null && step == Step.WRITE && pair.former() == null && found.hasContentOf(file))
+                    equalAddedFiles.add(path);
                 progress.add(file.sizeBytes());
             }
             if ((step == Step.WRITE || step == Step.REMOVE) && isLargeFile(status)) replacedLargeFiles.add(path);
@@ -154,6 +158,11 @@ public final class UpdatePlan {
     /** The large files that are about to be replaced or removed, and may share data with the new ones. */
     public List<Path> replacedLargeFiles() {
         return List.copyOf(replacedLargeFiles);
+    }
+
+    /** The files that are written although the target has them already, as after an interrupted update. */
+    public List<Path> equalAddedFiles() {
+        return List.copyOf(equalAddedFiles);
     }
 
     public boolean changesNothing() {
@@ -240,14 +249,15 @@ public final class UpdatePlan {
         return pair.former() instanceof TreeEntry.Folder || pair.next() instanceof TreeEntry.Folder;
     }
 
-    /** Differs if the path has changed. Files that come and go in a folder do not change the folder. */
+    /**
+     * Differs if the path has changed. Files that come and go in a folder do not change the folder. The ctime is left out,
+     * since it also changes when the staging folder drops its link to a file that an interrupted update has placed.
+     */
     private static long stampOf(@Nullable FileStatus status) {
         if (status == null) return ABSENT;
         FileIdentity identity = status.identity();
         if (status.kind() == FileStatus.Kind.FOLDER) return ~identity.inode();
-        return ((identity.inode() * 1_000_003 + identity.sizeBytes()) * 1_000_003 + identity.modifiedNanos())
-                        * 1_000_003
-                + identity.changedNanos();
+        return (identity.inode() * 1_000_003 + identity.sizeBytes()) * 1_000_003 + identity.modifiedNanos();
     }
 
     /** Examines paths in index order, and none below something that is not a folder, so that no link is followed. */

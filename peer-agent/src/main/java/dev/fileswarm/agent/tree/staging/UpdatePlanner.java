@@ -43,10 +43,11 @@ final class UpdatePlanner {
         TreeEntry next = pair.next();
         if (found == null) return next == null ? Step.NONE : Step.WRITE;
         if (next == null) return decideDropped(pair, found);
-        if (found.isFolder()) return next instanceof TreeEntry.Folder ? Step.NONE : decideOverFolder(pair, path);
+        if (found.isFolder() && !(next instanceof TreeEntry.Folder)) return decideOverFolder(pair, path);
         if (found.hasContentOf(next)) return decideEqual(pair, next, found);
         if (force || found.hasContentOf(pair.former())) return Step.WRITE;
-        return pair.isUnchanged() && !(next instanceof TreeEntry.Folder) ? Step.LEAVE : Step.CONFLICT;
+        boolean isUsersEdit = former != null && former.isAccurate().test(next);
+        return isUsersEdit && pair.isUnchanged() && !(next instanceof TreeEntry.Folder) ? Step.LEAVE : Step.CONFLICT;
     }
 
     private Step decideDropped(EntryPair pair, TargetEntry found) throws IOException, InterruptedException {

@@ -1,0 +1,55 @@
+package dev.fileswarm.agent.tree.staging;
+
+import dev.fileswarm.agent.hash.StreamHasher;
+import dev.fileswarm.agent.store.SteadyFile;
+import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.tree.FileIdentity;
+import dev.fileswarm.agent.tree.TreeEntry;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Reads the files that an update keeps. They stay the user's meanwhile, so nothing is passed on from one that changes. Thread-safe. */
+final class KeptData {
+    private final long openedNanos;
+    private final Set<Integer> provenFiles = ConcurrentHashMap.newKeySet();
+
+    /** Takes the time at which the staging folder was opened, by the clock of its file system. */
+    KeptData(long openedNanos) {
+        this.openedNanos = openedNanos;
+    }
+
+    void read(Path path, long offset, ByteBuffer into) throws IOException {
+        try (SteadyFile opened = SteadyFile.openForReading(path)) {
+            opened.read(into, offset);
+        }
+        if (FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS).changedNanos() > openedNanos) throw changed(path);
+    }
+
+    /**
+     * Whether a kept file has these received bytes. If it does not, the file is hashed, so that no peer is blamed for it.
+     *
+     * @throws StoreException if the file is at fault
+     */
+    boolean has(Path path, TreeEntry.File file, long offset, ByteBuffer received) throws IOException {
+        ByteBuffer found = ByteBuffer.allocate(received.remaining());
+        read(path, offset, found);
+        if (found.flip().equals(received)) return true;
+        if (!provenFiles.contains(file.number())) {
+            if (!new StreamHasher().hash(path, LinkOption.NOFOLLOW_LINKS).equals(file.content())) throw changed(path);
+            provenFiles.add(file.number());
+        }
+        return false;
+    }
+
+    static StoreException changed(Path path) {
+        return new StoreException(
+                StoreException.Kind.DISK_FAILED,
+                path,
+                path + " has changed since the update examined it",
+                "repeat the command; if it fails again, add --force, which checks every file");
+    }
+}
