@@ -280,11 +280,14 @@ public final class PartFile implements AutoCloseable {
         missing.removeAll(held());
         Path folder = names.target().getParent();
         try {
-            long neededBytes = lengthOf(missing);
-            if (!PlainFiles.hasRoom(folder, neededBytes)) {
+            long missingBytes = lengthOf(missing);
+            long writtenBytes = missing.indexes()
+                    .mapToLong(index -> content.layout().lengthOf(new ChunkIndex(index), map.blocks(index)))
+                    .sum();
+            if (!PlainFiles.hasRoom(folder, missingBytes - writtenBytes)) {
                 // A file system without sparse files, such as exFAT, has already allocated the missing chunks.
-                neededBytes -= Math.max(0, DiskUsage.allocatedBytes(names.data()) - lengthOf(held()));
-                PlainFiles.requireRoom(folder, neededBytes);
+                long allocatedBytes = DiskUsage.allocatedBytes(names.data()) - lengthOf(held());
+                PlainFiles.requireRoom(folder, missingBytes - Math.max(writtenBytes, allocatedBytes));
             }
         } catch (IOException e) {
             throw Failures.of(e, "download into", folder);

@@ -43,7 +43,7 @@ public final class TreeDiff extends Lookahead<TreeDiff.Change> {
             if (order == 0) {
                 TreeEntry previous = before.take();
                 TreeEntry entry = after.take();
-                if (differs(previous, entry)) return new Change(Kind.CHANGED, entry, previous);
+                if (!new EntryPair(previous, entry).isUnchanged()) return new Change(Kind.CHANGED, entry, previous);
             } else {
                 Cursor side = order < 0 ? before : after;
                 TreeEntry entry = side.take();
@@ -58,14 +58,6 @@ public final class TreeDiff extends Lookahead<TreeDiff.Change> {
         if (before.head == null) return 1;
         if (after.head == null) return -1;
         return TreePaths.compare(before.head.path(), after.head.path());
-    }
-
-    /** A file's position in the body does not count. */
-    private static boolean differs(TreeEntry previous, TreeEntry entry) {
-        if (previous instanceof TreeEntry.File old && entry instanceof TreeEntry.File file) {
-            return !old.content().equals(file.content()) || old.isExecutable() != file.isExecutable();
-        }
-        return !previous.equals(entry);
     }
 
     /** A position in an index. */

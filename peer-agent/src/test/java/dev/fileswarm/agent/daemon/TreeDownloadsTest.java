@@ -17,6 +17,7 @@ import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.TreeReport;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.Folders;
+import dev.fileswarm.agent.store.FuseVolume;
 import dev.fileswarm.agent.store.SmallDisk;
 import dev.fileswarm.agent.tree.HostileTree;
 import dev.fileswarm.agent.tree.TestTree;
@@ -343,6 +344,18 @@ class TreeDownloadsTest {
 
         assertThat(refusal.code()).isEqualTo("name-refused");
         assertThat(deep).isEmptyDirectory();
+    }
+
+    @Test
+    void what_exfat_cannot_store_is_told_before_the_first_byte() throws Exception {
+        ArtifactVersion version = push(sample());
+        try (FuseVolume volume = FuseVolume.exfat(folder, 8)) {
+            AgentException refusal =
+                    failureOf(() -> ben.fetch(request(version, volume.root().resolve("tree")), NOBODY));
+
+            assertThat(refusal).hasMessageContaining("latest").hasMessageContaining("symbolic links");
+            assertThat(volume.root()).isEmptyDirectory();
+        }
     }
 
     @Test

@@ -488,6 +488,19 @@ class TreeUpdatesTest {
         }
     }
 
+    @Test
+    void reused_blocks_need_room_only_once() throws Exception {
+        try (SmallDisk _ = SmallDisk.mount(target.getParent(), 7_500)) {
+            get(push());
+            for (int offset = 0; offset < 3 * MIB; offset += 250 * KIB) insert("big.bin", offset, 1);
+
+            get(push());
+
+            assertUpdated();
+            ben.withdraw(List.of(target.toString()));
+        }
+    }
+
     @ParameterizedTest
     @Seeds(20)
     void random_edits_arrive(long editSeed) throws Exception {

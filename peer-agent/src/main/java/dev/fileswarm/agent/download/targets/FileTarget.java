@@ -91,6 +91,7 @@ final class FileTarget implements JobTarget {
             DownloadPlan plan = Plans.of(request, part);
             for (SimilarFile similar : SimilarFile.of(request)) {
                 transfers.fetchManifest(request, part, job, listener);
+                part.requireRoom(plan.wanted());
                 similar.copyTo(part, plan.wanted(), new HashingEvents(request.fileName(), job.cancellable(listener)));
                 transfers.holdings().announce(request.contentId());
             }

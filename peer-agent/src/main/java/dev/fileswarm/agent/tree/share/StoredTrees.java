@@ -16,7 +16,7 @@ public final class StoredTrees {
 
     /** Returns every copy whose record can be read. */
     public static List<TreeCopy> list(Path storeFolder) throws IOException {
-        Path folder = storeFolder.resolve("trees");
+        Path folder = storeFolder.resolve(TreeLibrary.FOLDER_NAME);
         if (!Files.isDirectory(folder)) return List.of();
         try (Stream<Path> children = Files.list(folder)) {
             return children.map(CopyFolder::new)

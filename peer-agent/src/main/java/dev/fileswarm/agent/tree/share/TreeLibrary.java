@@ -29,7 +29,7 @@ public final class TreeLibrary implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TreeLibrary.class);
 
     /** In the store; holds a {@link CopyFolder} for each copy. */
-    private static final String FOLDER_NAME = "trees";
+    static final String FOLDER_NAME = "trees";
 
     /** A deleted folder cannot be told from one on an unmounted disk, so its metadata is kept for a while. */
     private static final Duration KEEP_MISSING = Duration.ofDays(30);
@@ -71,10 +71,7 @@ public final class TreeLibrary implements AutoCloseable {
 
     /** Returns the words of {@code withdraw} that name no copy, for a home whose agent is not running. */
     public static List<String> namingNoStoredTree(Path storeFolder, List<String> words) throws IOException {
-        List<TreeCopy> copies = list(storeFolder.resolve(FOLDER_NAME)).stream()
-                .filter(CopyFolder::hasRecord)
-                .flatMap(copyFolder -> load(copyFolder).stream())
-                .toList();
+        List<TreeCopy> copies = StoredTrees.list(storeFolder);
         return words.stream()
                 .filter(word -> copies.stream().noneMatch(copy -> copy.isNamedBy(word)))
                 .toList();

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tree.staging;
 import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.store.PlainFiles;
 import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.store.Volume;
 import dev.fileswarm.agent.tree.NameCollision;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
@@ -28,8 +29,12 @@ final class Preflight {
     static void check(TreeIndex index, PathFilter filter, StagingFolder staging) throws IOException {
         int roomForPath = MAX_PATH_BYTES - utf8Length(staging.content().toString()) - 1;
         long neededBytes = 0;
+        Volume volume = new Volume(staging.path());
         for (TreeEntry entry : filter.entriesOf(index)) {
             if (utf8Length(entry.path()) > roomForPath) throw pathTooLong(entry, staging);
+            volume.requireName(entry.path());
+            if (entry instanceof TreeEntry.File file) volume.requireFileSize(entry.path(), file.sizeBytes());
+            if (entry instanceof TreeEntry.Link) volume.requireSymbolicLinks(entry.path());
             long sizeBytes = switch (entry) {
                 case TreeEntry.File file -> file.sizeBytes();
                 case TreeEntry.Folder _ -> ALLOCATION_BYTES;

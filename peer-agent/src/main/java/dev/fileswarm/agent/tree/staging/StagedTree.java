@@ -1,13 +1,11 @@
 package dev.fileswarm.agent.tree.staging;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.store.PartData;
-import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.store.Umask;
 import dev.fileswarm.agent.tree.BlockHashFile;
@@ -28,14 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,26 +47,13 @@ public final class StagedTree implements PartData {
     private final PathFilter written;
     private final TreeIndex index;
     private final BlockHashFile blockHashes;
-    private final Spill spill;
-    private final KeptData keptData;
-
-    /** By file number; a resumed staging folder has all its files. */
-    @GuardedBy("itself")
-    private final BitSet created = new BitSet();
-
-    /** Chunks for which bytes arrived that differ from those of a kept file, and were dropped. */
-    private final Set<ChunkIndex> unwritten = ConcurrentHashMap.newKeySet();
+    private final StagedBody body;
 
     // Set by complete() for finish().
     private volatile @Nullable UpdatePlan plan;
     private volatile @Nullable Umask umask;
 
     private final String mark = UUID.randomUUID().toString();
-
-    /** Held for writing while the files move to the target. */
-    private final ReadWriteLock rootLock = new ReentrantReadWriteLock();
-
-    private Path root; // guarded by rootLock
 
     private StagedTree(
             StagingFolder staging, Path target, TreeSelection selection, UntouchedFiles untouched, TreeIndex index)
@@ -87,10 +66,7 @@ public final class StagedTree implements PartData {
         this.needed = untouched.needed(selection.filter());
         this.written = untouched.written(selection.filter());
         this.index = index;
-        this.spill = new Spill(staging.spill());
-        this.keptData = new KeptData(FileIdentity.of(staging.untouched()).changedNanos());
-        this.root = staging.content();
-        if (staging.isResumed()) created.set(0, index.fileCount());
+        this.body = new StagedBody(staging, target, index, selection.filter(), untouched);
         this.blockHashes = BlockHashFile.open(staging.blockHashes());
     }
 
@@ -139,111 +115,23 @@ public final class StagedTree implements PartData {
 
     @Override
     public void write(ByteBuffer data, long offset) throws IOException {
-        access(data, offset, new Access() {
-            @Override
-            public void selected(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                if (isKept(file)) {
-                    if (!keptData.has(path, file, fileOffset, part))
-                        unwritten.add(chunkAt(file.bodyOffset() + fileOffset));
-                    return;
-                }
-                StagedFiles.write(path, file, wasCreated(file), part, fileOffset);
-                markCreated(file);
-            }
-
-            @Override
-            public void other(long bodyOffset, ByteBuffer part) throws IOException {
-                spill.write(part, bodyOffset);
-            }
-        });
+        body.write(data, offset);
     }
 
     @Override
     public void read(ByteBuffer into, long offset) throws IOException {
-        access(into, offset, new Access() {
-            @Override
-            public void selected(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                if (isKept(file)) {
-                    keptData.read(path, fileOffset, part);
-                    return;
-                }
-                try (SteadyFile opened = SteadyFile.openForReading(path)) {
-                    opened.read(part, fileOffset);
-                }
-            }
-
-            @Override
-            public void other(long bodyOffset, ByteBuffer part) throws IOException {
-                spill.read(part, bodyOffset);
-            }
-        });
+        body.read(into, offset);
     }
 
     @Override
     public boolean reserveHole(long offset, long lengthBytes) throws IOException {
-        List<TreeEntry.File> files = index.filesIn(offset, lengthBytes);
-        if (files.stream().anyMatch(this::isKept)) return false;
-        for (TreeEntry.File file : files) {
-            if (!written.selects(file) || wasCreated(file)) continue;
-            StagedFiles.resize(BodyRange.locate(index, staging.content(), file), file);
-            markCreated(file);
-        }
-        return true;
+        return body.reserveHole(offset, lengthBytes);
     }
 
-    private boolean isKept(TreeEntry.File file) {
-        return untouched.kept().get(file.number());
-    }
-
-    private boolean wasCreated(TreeEntry.File file) {
-        synchronized (created) {
-            return created.get(file.number());
-        }
-    }
-
-    private void markCreated(TreeEntry.File file) {
-        synchronized (created) {
-            created.set(file.number());
-        }
-    }
-
-    private ChunkIndex chunkAt(long bodyOffset) {
-        return new ChunkIndex((int) (bodyOffset / index.body().layout().maxChunkLength()));
-    }
-
-    private interface Access {
-        void selected(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
-
-        void other(long bodyOffset, ByteBuffer part) throws IOException;
-    }
-
-    private void access(ByteBuffer buffer, long offset, Access access) throws IOException {
-        rootLock.readLock().lock();
-        try {
-            BodyRange.split(index, offset, buffer, new BodyRange.Visitor() {
-                @Override
-                public void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                    if (needed.selects(file))
-                        access.selected(
-                                BodyRange.locate(index, isKept(file) ? target : root, file), file, fileOffset, part);
-                    else access.other(file.bodyOffset() + fileOffset, part);
-                }
-
-                @Override
-                public void padding(long bodyOffset, ByteBuffer part) throws IOException {
-                    access.other(bodyOffset, part);
-                }
-            });
-        } finally {
-            rootLock.readLock().unlock();
-        }
-    }
-
-    /** Without recorded hashes, {@link #complete} reads the chunk back, which proves that the kept files have its bytes. */
+    /** Without recorded hashes, {@link #complete} reads the chunk back, and so finds a kept file that disagrees with it. */
     @Override
     public void verified(ChunkIndex chunk, byte[] hashes) throws IOException {
-        if (unwritten.contains(chunk)) return;
-        blockHashes.write(BlockHashRepair.firstBlock(index.body(), chunk), hashes);
+        if (!body.hasDropped(chunk)) blockHashes.write(BlockHashRepair.firstBlock(index.body(), chunk), hashes);
     }
 
     /** Differs for each opening, since nothing is known about files that were not synced. */
@@ -323,14 +211,10 @@ public final class StagedTree implements PartData {
     public void finish(Path finalPath, boolean replace) throws IOException {
         DiskSync.sync(staging.content(), index, written);
         UpdatePlan update = plan;
-        rootLock.writeLock().lock();
-        try {
+        body.moveToTarget(() -> {
             if (update == null) TreePlacement.create(index, staging, target, replace);
             else apply(update);
-            root = target;
-        } finally {
-            rootLock.writeLock().unlock();
-        }
+        });
         if (update != null || index.isSingleFile()) updateChangeTimes();
     }
 
@@ -362,13 +246,10 @@ public final class StagedTree implements PartData {
 
     @Override
     public void close() throws IOException {
-        rootLock.writeLock().lock();
-        try {
+        body.whileIdle(() -> {
             index.close();
             blockHashes.close();
-            if (!root.equals(staging.content())) Folders.deleteRecursively(staging.path());
-        } finally {
-            rootLock.writeLock().unlock();
-        }
+            if (body.isAtTarget()) Folders.deleteRecursively(staging.path());
+        });
     }
 }

@@ -1,0 +1,176 @@
+package dev.fileswarm.agent.tree.staging;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.store.SteadyFile;
+import dev.fileswarm.agent.tree.BodyRange;
+import dev.fileswarm.agent.tree.FileIdentity;
+import dev.fileswarm.agent.tree.PathFilter;
+import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreeIndex;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/** Reads and writes ranges of a body in the files that hold them: staged files, kept files of the target, and the spill. Thread-safe. */
+final class StagedBody {
+    /** Work on the files that no read or write may overlap. */
+    interface Exclusive {
+        void run() throws IOException;
+    }
+
+    private interface Access {
+        void staged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
+
+        void kept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
+
+        void other(long bodyOffset, ByteBuffer part) throws IOException;
+    }
+
+    private final Path content;
+    private final Path target;
+    private final TreeIndex index;
+    private final BitSet kept;
+    private final PathFilter written;
+    private final Spill spill;
+    private final KeptData keptData;
+
+    /** By file number; a resumed staging folder has all its files. */
+    @GuardedBy("this")
+    private final BitSet created = new BitSet();
+
+    private final Set<ChunkIndex> dropped = ConcurrentHashMap.newKeySet();
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private volatile boolean isAtTarget;
+
+    StagedBody(StagingFolder staging, Path target, TreeIndex index, PathFilter selected, UntouchedFiles untouched)
+            throws IOException {
+        this.content = staging.content();
+        this.target = target;
+        this.index = index;
+        this.kept = untouched.kept();
+        this.written = untouched.written(selected);
+        this.spill = new Spill(staging.spill());
+        this.keptData = new KeptData(FileIdentity.of(staging.untouched()).changedNanos());
+        if (staging.isResumed()) created.set(0, index.fileCount());
+    }
+
+    void write(ByteBuffer data, long offset) throws IOException {
+        access(data, offset, new Access() {
+            @Override
+            public void staged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+                StagedFiles.write(path, file, wasCreated(file), part, fileOffset);
+                markCreated(file);
+            }
+
+            @Override
+            public void kept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+                if (keptData.has(path, file, fileOffset, part)) return;
+                dropped.add(new ChunkIndex((int) ((file.bodyOffset() + fileOffset)
+                        / index.body().layout().maxChunkLength())));
+            }
+
+            @Override
+            public void other(long bodyOffset, ByteBuffer part) throws IOException {
+                spill.write(part, bodyOffset);
+            }
+        });
+    }
+
+    /** Whether bytes arrived for the chunk that differ from those of a kept file, and so were not written. */
+    boolean hasDropped(ChunkIndex chunk) {
+        return dropped.contains(chunk);
+    }
+
+    void read(ByteBuffer into, long offset) throws IOException {
+        access(into, offset, new Access() {
+            @Override
+            public void staged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+                try (SteadyFile opened = SteadyFile.openForReading(path)) {
+                    opened.read(part, fileOffset);
+                }
+            }
+
+            @Override
+            public void kept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+                keptData.read(path, fileOffset, part);
+            }
+
+            @Override
+            public void other(long bodyOffset, ByteBuffer part) throws IOException {
+                spill.read(part, bodyOffset);
+            }
+        });
+    }
+
+    /** Creates the files of a range at their full size, unless one of them is kept. */
+    boolean reserveHole(long offset, long lengthBytes) throws IOException {
+        List<TreeEntry.File> files = index.filesIn(offset, lengthBytes);
+        if (files.stream().anyMatch(file -> kept.get(file.number()))) return false;
+        for (TreeEntry.File file : files) {
+            if (!written.selects(file) || wasCreated(file)) continue;
+            StagedFiles.resize(BodyRange.locate(index, content, file), file);
+            markCreated(file);
+        }
+        return true;
+    }
+
+    /** Runs the move of the staged files, after which they are read from the target. */
+    void moveToTarget(Exclusive move) throws IOException {
+        whileIdle(() -> {
+            move.run();
+            isAtTarget = true;
+        });
+    }
+
+    boolean isAtTarget() {
+        return isAtTarget;
+    }
+
+    void whileIdle(Exclusive work) throws IOException {
+        lock.writeLock().lock();
+        try {
+            work.run();
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private void access(ByteBuffer buffer, long offset, Access access) throws IOException {
+        lock.readLock().lock();
+        try {
+            BodyRange.split(index, offset, buffer, new BodyRange.Visitor() {
+                @Override
+                public void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+                    if (kept.get(file.number()))
+                        access.kept(BodyRange.locate(index, target, file), file, fileOffset, part);
+                    else if (!written.selects(file)) access.other(file.bodyOffset() + fileOffset, part);
+                    else
+                        access.staged(
+                                BodyRange.locate(index, isAtTarget ? target : content, file), file, fileOffset, part);
+                }
+
+                @Override
+                public void padding(long bodyOffset, ByteBuffer part) throws IOException {
+                    access.other(bodyOffset, part);
+                }
+            });
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    private synchronized boolean wasCreated(TreeEntry.File file) {
+        return created.get(file.number());
+    }
+
+    private synchronized void markCreated(TreeEntry.File file) {
+        created.set(file.number());
+    }
+}
