@@ -65,8 +65,10 @@ add_class_archive() {
 }
 
 # list_agent_files FOLDER: writes the list from which this build, and a tracker that runs from it, pack the agent's archive.
+# Commands share daemon.aot there, which saves a fifth of the archive's size.
 list_agent_files() {
-    (cd "$1" && find . -type f ! -path '*tracker*' ! -name agent-files.txt) | cut -c 3- | LC_ALL=C sort >"$1/lib/agent-files.txt"
+    (cd "$1" && find . -type f ! -path '*tracker*' ! -name agent.aot ! -name agent-files.txt) |
+        cut -c 3- | LC_ALL=C sort >"$1/lib/agent-files.txt"
     normalize "$1"
 }
 

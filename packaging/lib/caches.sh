@@ -24,6 +24,7 @@ locate_user_caches() {
 # find_cache NAME JAR: sets $cache to a cache that fits the jar, or fails.
 find_cache() {
     cache=$lib/cache/$1.aot
+    if [ "$1" = agent ] && [ ! -f "$cache" ]; then cache=$lib/cache/daemon.aot; fi # the agent's archive has only that one
     if is_for_build "$cache" "$2"; then return; fi
     locate_user_caches && cache=$cache_folder/$1.aot && is_for_build "$cache" "$2"
 }

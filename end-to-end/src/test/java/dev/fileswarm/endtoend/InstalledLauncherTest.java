@@ -109,6 +109,14 @@ class InstalledLauncherTest {
     }
 
     @Test
+    void commands_share_the_cache_of_the_daemon_if_the_package_has_no_other() throws Exception {
+        Path cache = write(top.resolve("lib/cache/daemon.aot"), "");
+        Files.setLastModifiedTime(cache, Files.getLastModifiedTime(agentJar));
+
+        assertThat(javaArguments("list")).contains(USES_CACHE + cache);
+    }
+
+    @Test
     void the_first_command_trains_in_the_background_without_waiting() throws Exception {
         environment.remove("FILESWARM_NO_TRAIN");
         Path train = top.resolve("lib/train");
