@@ -44,8 +44,10 @@ add_runtime() {
     "$java_home/bin/jlink" -J-XX:TieredStopAtLevel=1 "@$root/packaging/jlink.args" --output "$1/runtime" ||
         die "jlink failed. It needs a JDK that has jmods or can link from its run-time image, such as Eclipse Temurin."
     "$java_home/bin/java" "$root/packaging/StripNatives.java" "$1/lib/agent/lib"
-    rm -f "$1"/runtime/lib/lib*awt* "$1"/runtime/lib/libfontmanager.* "$1"/runtime/lib/libfreetype.* \
-        "$1"/runtime/lib/libmlib_image.* "$1"/runtime/lib/liblcms.* "$1"/runtime/lib/libsplashscreen.* # Spring uses only java.beans
+    # Spring needs java.desktop for java.beans, but none of its native code.
+    for library in awt fontmanager freetype javajpeg jawt jsound lcms mlib_image splashscreen; do
+        rm -f "$1/runtime/lib/lib$library"*
+    done
     # jlink links identical licence files. The installer's archives hold regular files only.
     cp -RL "$1/runtime/legal" "$1/share/doc/fileswarm/licences/java"
     rm -rf "$1/runtime/legal"
