@@ -2,12 +2,12 @@ package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.output.Printable;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeDiff;
 import dev.fileswarm.agent.tree.TreeEntry;

@@ -2,11 +2,11 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.cli.output.Printable;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.HashingEvents;
 import dev.fileswarm.agent.store.Folders;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreeMetadata;

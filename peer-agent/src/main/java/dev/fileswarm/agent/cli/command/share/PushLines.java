@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.cli.output.Printable;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.Reference;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.tree.NameCollision;
 import dev.fileswarm.agent.tree.TreePaths;
 import dev.fileswarm.agent.tree.scan.PathSample;
