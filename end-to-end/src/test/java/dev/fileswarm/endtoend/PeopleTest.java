@@ -124,7 +124,7 @@ class PeopleTest {
                 "private start ben",
                 "get for-anna.bin --give-up-after 1 --into " + into,
                 "quit");
-        assertThat(refused.err()).contains("does not want messages").contains("does not accept private links");
+        assertThat(refused.err()).contains("has blocked you").contains("does not accept private links");
         assertThat(refused.err().lines().filter(line -> line.contains("\"exitStatus\":4")))
                 .hasSize(2);
         assertThat(refused.status()).as("of the download, which was last").isNotZero();

@@ -31,9 +31,17 @@ import picocli.CommandLine.Spec;
 @CommandLine.Command(
         name = "fileswarm",
         description = "Share files and folders directly between the machines in your network.",
-        footer = {
-            "0 success, 1 failure, 2 usage error, 3 not found, 4 not allowed, 5 no peers, 6 integrity error,",
-            "130 interrupted, 141 broken pipe, 143 terminated"
+        exitCodeList = {
+            "0:success",
+            "1:failure",
+            "2:usage error",
+            "3:not found",
+            "4:not allowed",
+            "5:no peers",
+            "6:integrity error",
+            "130:interrupted",
+            "141:broken pipe",
+            "143:terminated"
         })
 public final class Main extends GlobalOptions implements Runnable {
     @Option(

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Breaks text into lines at spaces. Anything that a user may copy stays on one line, even if that line is too long: a word such
- * as a path or link, a quotation, and a {@code fileswarm} command up to the end of its clause.
+ * as a path or link, a quotation, and a {@code fileswarm} command up to the end of its clause. In wrapped text, a command ends its line.
  */
 public final class WordWrap {
     private static final String COMMAND = "\\S*(?<!\\w)fileswarm (?:'[^']*+'|[^;\"])++\\S*";
@@ -35,7 +35,8 @@ public final class WordWrap {
         String line = "";
         for (Matcher word = UNBREAKABLE.matcher(paragraph); word.find(); ) {
             String longer = line + word.group();
-            if (line.isEmpty() || TextWidth.of(longer) <= cells) {
+            boolean followsCommand = line.endsWith(";") && line.contains("fileswarm ");
+            if (line.isEmpty() || (!followsCommand && TextWidth.of(longer) <= cells)) {
                 line = longer;
             } else {
                 lines.add(line);

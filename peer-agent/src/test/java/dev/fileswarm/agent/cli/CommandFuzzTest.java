@@ -101,7 +101,7 @@ class CommandFuzzTest {
                 String what = "seed " + seed + ": " + Arrays.toString(arguments) + "\n" + ran.err();
                 assertThat(statuses).as(what).contains(ran.status());
                 assertThat(ran.err()).as(what).doesNotContain("\tat ").doesNotContain("Exception");
-                assertThat(ran.err()).as(what).doesNotContain("should not have").doesNotContain("\u001b");
+                assertThat(ran.err()).as(what).doesNotContain("internal error").doesNotContain("\u001b");
                 assertThat(ran.out()).as(what).doesNotContain("\u001b");
                 if (ran.status() != 0) assertThat(ran.err()).as(what).isNotBlank();
             }

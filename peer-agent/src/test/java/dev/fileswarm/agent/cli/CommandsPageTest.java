@@ -131,7 +131,7 @@ class CommandsPageTest {
     @Test
     void the_help_lists_the_same_statuses_as_the_page() {
         String help = fileswarm.getUsageMessage(CommandLine.Help.Ansi.OFF);
-        String listed = help.substring(help.indexOf("Exit status: "));
+        String listed = help.substring(help.indexOf("Exit status:"));
         assertThat(numbers("\\b(\\d+)\\s+[a-z]", listed))
                 .isEqualTo(numbers("\n\\| (\\d+) \\| ", sections.get("Conventions")))
                 .contains("143");

@@ -113,7 +113,7 @@ final class UsageFailures {
     }
 
     private static String usage(CommandLine command) {
-        return command.getParent() == null ? null : "the form is " + Synopsis.of(command.getCommandSpec());
+        return command.getParent() == null ? null : "expected \"" + Synopsis.of(command.getCommandSpec()) + "\"";
     }
 
     private static CommandFailure failure(String message, String why, String whatToTry) {

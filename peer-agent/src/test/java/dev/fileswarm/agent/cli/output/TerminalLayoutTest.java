@@ -144,6 +144,15 @@ class TerminalLayoutTest {
     }
 
     @Test
+    void wrapped_advice_has_one_command_per_line() {
+        columns = 50;
+        output().paragraph("try: ", "this: fileswarm list; or that: fileswarm search WORD");
+
+        assertThat(drain().lines())
+                .containsExactly("try: this: fileswarm list;", "     or that: fileswarm search WORD");
+    }
+
+    @Test
     void widths_count_cells_and_cuts_keep_marks_with_their_letters() {
         assertThat(List.of("写", "e\u0301", "⌚", "🫠")).map(TextWidth::of).containsExactly(2, 1, 2, 2);
         assertThat(TextWidth.abbreviate("e\u0301".repeat(9), 3)).isEqualTo("e\u0301…e\u0301");

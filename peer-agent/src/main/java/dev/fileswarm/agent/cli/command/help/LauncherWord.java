@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public enum LauncherWord {
     TRACKER(
             "Run a tracker, which peers use to find each other",
-            "--advertise --allowed-hosts --bind --certificate --data --help --insecure-http --limits --management-bind"
+            "--advertise --agent-archives --allowed-hosts --bind --certificate --data --help --insecure-http --limits --management-bind"
                     + " --management-port --mongodb --mongodb-file --open --port --private-key --trusted-proxies --version",
             "fileswarm tracker",
             "fileswarm tracker --bind 0.0.0.0",

@@ -85,8 +85,8 @@ public final class Overview {
     private void addReference() {
         page.heading("Global options");
         page.options(program.options());
-        page.blank();
-        page.field("Exit status", HelpPage.plain(program.usageMessage().footer()));
+        page.heading("Exit status");
+        page.list(new LinkedHashMap<>(program.usageMessage().exitCodeList()));
         page.blank();
         page.paragraph("Options and examples of one command: fileswarm help COMMAND");
     }
