@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.tree;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Finds links that lead out of a tree.
@@ -29,11 +29,13 @@ final class OutsideLinks {
         this.index = index;
     }
 
-    Optional<TreeEntry.Link> first() {
+    List<TreeEntry.Link> find(int limit) {
+        List<TreeEntry.Link> found = new ArrayList<>();
         for (TreeEntry entry : index.entries()) {
-            if (entry instanceof TreeEntry.Link link && !staysInside(link)) return Optional.of(link);
+            if (entry instanceof TreeEntry.Link link && !staysInside(link)) found.add(link);
+            if (found.size() == limit) break;
         }
-        return Optional.empty();
+        return found;
     }
 
     private boolean staysInside(TreeEntry.Link link) {

@@ -157,7 +157,12 @@ public final class TreeIndex implements AutoCloseable {
 
     /** A link that leaves the tree or cannot be shown to stay inside. If there is none, no chain of links leaves it. */
     public Optional<TreeEntry.Link> firstOutsideLink() {
-        return new OutsideLinks(this).first();
+        return outsideLinks(1).stream().findFirst();
+    }
+
+    /** As {@link #firstOutsideLink}, for up to {@code limit} links. */
+    public List<TreeEntry.Link> outsideLinks(int limit) {
+        return new OutsideLinks(this).find(limit);
     }
 
     /** The first two names in one folder that a file system which ignores the given differences would merge. */

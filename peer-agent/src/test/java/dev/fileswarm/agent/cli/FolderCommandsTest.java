@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +102,18 @@ class FolderCommandsTest {
                         "warning: likely secrets",
                         ".env");
         assertThat(ben.run("versions", "anna/" + name).status()).isEqualTo(ExitStatus.NOT_FOUND.code());
+    }
+
+    @Test
+    void push_names_the_links_that_leave_the_folder_up_to_a_limit() throws IOException {
+        for (String link : List.of("a", "b", "train/c")) Files.createSymbolicLink(source.resolve(link), into);
+        assertThat(anna.run("push", source.toString()).err())
+                .contains("/a\"", "\"b\", \"train/c\"")
+                .doesNotContain("newest", "and more");
+
+        for (int link = 0; link < 10; link++) Files.createSymbolicLink(source.resolve("z" + link), into);
+
+        assertThat(anna.run("push", source.toString()).err()).contains("\"z7\" and more");
     }
 
     @Test

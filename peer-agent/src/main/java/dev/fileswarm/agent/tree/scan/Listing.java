@@ -16,8 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The first pass of a scan. It writes a draft: an index with placeholders for the hashes. The draft fixes the body's layout,
@@ -72,10 +72,14 @@ final class Listing implements FolderWalk.Visitor {
 
     /** Checks the links of the finished draft, and sums it up. */
     ScanSummary review(TreeIndex index) throws ScanException {
-        Optional<TreeEntry.Link> outside = linkCount == 0 ? Optional.empty() : index.firstOutsideLink();
-        if (outside.isPresent() && options.links() != LinkPolicy.KEEP_OUTSIDE) {
+        List<TreeEntry.Link> outside =
+                linkCount == 0 ? List.of() : index.outsideLinks(ScanException.MAX_OTHER_LINKS + 2);
+        if (!outside.isEmpty() && options.links() != LinkPolicy.KEEP_OUTSIDE) {
+            TreeEntry.Link first = outside.getFirst();
             throw ScanException.outsideLink(
-                    source.locate(outside.get().path()), outside.get().target());
+                    source.locate(first.path()),
+                    first.target(),
+                    outside.stream().skip(1).map(TreeEntry.Link::path).toList());
         }
         return new ScanSummary(
                 index.isSingleFile(),
@@ -86,7 +90,7 @@ final class Listing implements FolderWalk.Visitor {
                 Collections.unmodifiableMap(leftOut),
                 likelySecrets,
                 index.collisions(/* byCase= */ true, /* byNormalization= */ true, PathSample.MAX_PATHS),
-                outside.isPresent());
+                !outside.isEmpty());
     }
 
     @Override

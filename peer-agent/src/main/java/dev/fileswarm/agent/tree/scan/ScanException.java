@@ -6,7 +6,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** A folder cannot be read as a tree because of one named path. */
 public final class ScanException extends IOException {
@@ -25,6 +27,9 @@ public final class ScanException extends IOException {
         NOT_SHAREABLE,
         OVER_LIMIT
     }
+
+    /** How many more links an error names after the first. */
+    static final int MAX_OTHER_LINKS = 10;
 
     private final Kind kind;
     private final transient Path path;
@@ -105,12 +110,17 @@ public final class ScanException extends IOException {
                 "rename it (convmv converts names), or leave it out with --exclude");
     }
 
-    static ScanException outsideLink(Path link, String target) {
+    static ScanException outsideLink(Path link, String target, List<String> otherLinks) {
+        String named =
+                otherLinks.stream().limit(MAX_OTHER_LINKS).map(TreePaths::quote).collect(Collectors.joining(", "));
+        String others = otherLinks.isEmpty()
+                ? ""
+                : "; the same holds for " + named + (otherLinks.size() > MAX_OTHER_LINKS ? " and more" : "");
         return new ScanException(
                 Kind.OUTSIDE_LINK,
                 "include the link",
                 link,
-                "its target " + TreePaths.quote(target) + " does not resolve inside the folder",
+                "its target " + TreePaths.quote(target) + " does not resolve inside the folder" + others,
                 "use --follow-links to take what links point to, or --outside-links to keep them as links"
                         + " (receivers must then pass --outside-links too)");
     }
