@@ -192,7 +192,7 @@ class FolderCommandsTest {
         var ran = ben.run("get", "file", "--into", into.toString());
 
         assertThat(into.resolve("file")).hasContent("plain");
-        assertThat(ran.err()).contains("for the artifact, write anna/file");
+        assertThat(ran.err()).contains("for the artifact, use anna/file");
     }
 
     @Test
