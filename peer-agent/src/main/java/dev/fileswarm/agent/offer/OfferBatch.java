@@ -8,6 +8,7 @@ import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.store.HashedEntry;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.tracker.OfferResult;
+import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.nio.file.Path;
@@ -18,7 +19,9 @@ import java.util.Optional;
 
 /** Files that are hashed and not told to the tracker yet, and what became of those before them. Used by one thread at a time. */
 final class OfferBatch {
-    private static final int OFFERS_A_REQUEST = 200;
+    /** As many as the tracker takes, since it counts all offers of a peer against the quota for each request. */
+    private static final int OFFERS_A_REQUEST = TrackerClient.MAX_ENTRIES;
+
     private static final long GATHER_NANOS = Duration.ofMillis(500).toNanos();
 
     private final Library library;
