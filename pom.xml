@@ -228,6 +228,8 @@
                         <compilerArgs>
                             <arg>-Xlint:all,-processing,-serial,-this-escape,-classfile,-path</arg>
                             <arg>-Werror</arg>
+                            <!-- javac runs in a JVM of its own, too briefly for C2 to pay off. -->
+                            <arg>-J-XX:TieredStopAtLevel=1</arg>
                         </compilerArgs>
                     </configuration>
                 </plugin>
