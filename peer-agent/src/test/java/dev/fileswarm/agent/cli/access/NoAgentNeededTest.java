@@ -55,7 +55,7 @@ class NoAgentNeededTest {
             block xyzzyplugh           | 3 | unknown peer "xyzzyplugh"         | fileswarm who
             private start robret       | 3 | unknown peer "robret"             | did you mean robert?
             private robret hello       | 3 | unknown peer "robret"             | did you mean robert?
-            private start ../x         | 2 | "../x" cannot be a name               | choose a name
+            private start ../x         | 2 | invalid name "../x"                   | use a name
             get a.bin --from robret    | 3 | unknown peer "robret"             | did you mean robert?
             get abababab --from robret | 3 | unknown peer "robret"             | did you mean robert?
             get a.bin -b --from robret | 3 | unknown peer "robret"             | did you mean robert?

@@ -126,7 +126,7 @@ class DamagedHomeTest {
         assertThat(ran.err())
                 .as(place)
                 .doesNotContain("\tat ")
-                .doesNotContain("something went wrong that should not have")
+                .doesNotContain("internal error")
                 .doesNotContain("Exception");
         assertThat(ran.err().length()).as(place + ran.err()).isLessThan(2_000);
         assertThat(ran.status()).as(place).isIn(0, 1, 2, 3, 4, 6);

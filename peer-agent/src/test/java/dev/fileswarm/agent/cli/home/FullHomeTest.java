@@ -57,7 +57,7 @@ class FullHomeTest {
                 assertThat(ran.status()).as(ran.err()).isEqualTo(1);
                 assertThat(ran.err())
                         .contains("fileswarm: cannot ", alice.home() + "/", "no room is left", "  try: make room")
-                        .doesNotContain("should not have");
+                        .doesNotContain("internal error");
             }
             empty(alice.home());
             assertThat(alice.run("register", "anna").status()).isZero();
@@ -78,7 +78,7 @@ class FullHomeTest {
             assertThat(ran.status()).as(ran.err()).isEqualTo(1);
             assertThat(ran.err())
                     .contains(alice.home() + "/", "no room is left", "  try: make room")
-                    .doesNotContain("should not have");
+                    .doesNotContain("internal error");
         }
     }
 
@@ -119,7 +119,7 @@ class FullHomeTest {
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err())
                 .contains(alice.home().toString(), "  try: move it away")
-                .doesNotContain("Exception", "should not have");
+                .doesNotContain("Exception", "internal error");
     }
 
     /** Leaves so many pages free. */

@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm join 'LINK' --name alice offer big.iso"
         })
 public final class JoinCommand extends Command {
-    private static final int MAX_NAMESAKES = 20;
+    private static final int MAX_NAMESAKES = 100;
 
     @Parameters(index = "0", paramLabel = "LINK", description = "The join link, in quotes; - reads it from stdin.")
     String link;

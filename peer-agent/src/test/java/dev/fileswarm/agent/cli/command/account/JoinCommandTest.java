@@ -147,7 +147,7 @@ class JoinCommandTest {
         var joined = fileswarm.run("join", url() + "#" + fingerprint + "." + OTHER_SECRET, "--name", "alice");
 
         assertThat(joined.status()).isEqualTo(4);
-        assertThat(joined.err()).contains("secret in the join link is not this tracker's", "fileswarm join LINK");
+        assertThat(joined.err()).contains("rejected the secret in the join link", "fileswarm join 'LINK'");
     }
 
     @Test
@@ -202,7 +202,7 @@ class JoinCommandTest {
             var joined = fileswarm.run("join", "http://127.0.0.1:" + health.getPort());
 
             assertThat(joined.status()).isEqualTo(1);
-            assertThat(joined.err()).contains("not the interface of a tracker", "health", "listening on");
+            assertThat(joined.err()).contains("is not a tracker", "management port", "listening on");
         }
     }
 

@@ -142,7 +142,7 @@ class MemberCommandsTest {
             assertThat(peer.err())
                     .contains("cannot listen on port " + port)
                     .contains("--port-range")
-                    .doesNotContain("something went wrong");
+                    .doesNotContain("internal error");
         }
     }
 
@@ -263,7 +263,7 @@ class MemberCommandsTest {
         assertThat(ran.err())
                 .contains("fileswarm: alice is signed out\n")
                 .contains("try: fileswarm register alice")
-                .doesNotContain("Under which name?");
+                .doesNotContain("Your name");
         assertThat(tracker.peer("alice").online).isFalse();
     }
 

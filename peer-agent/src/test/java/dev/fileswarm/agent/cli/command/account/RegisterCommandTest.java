@@ -105,7 +105,7 @@ class RegisterCommandTest {
         var ran = fileswarm.run("register", "--", name);
 
         assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.err()).contains("cannot be a name");
+        assertThat(ran.err()).contains("invalid name");
         assertThat(tracker.requests()).isEmpty();
     }
 
@@ -137,7 +137,7 @@ class RegisterCommandTest {
         var ran = fileswarm.run("register", "alice");
 
         assertThat(ran.status()).isEqualTo(4);
-        assertThat(ran.err()).contains("fileswarm join LINK");
+        assertThat(ran.err()).contains("fileswarm join 'LINK'");
     }
 
     @Test
