@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -52,7 +53,27 @@ public final class ArtifactLookup {
                     "bad-reference",
                     e.getMessage(),
                     null,
-                    "write [OWNER/]NAME[:VERSION], such as anna/model:v7");
+                    includeAdvice(text).orElse("write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7"));
+        }
+    }
+
+    /** The advice for an argument that continues a reference with a path, such as {@code anna/model/config.json}. */
+    private static Optional<String> includeAdvice(String text) {
+        String[] parts = text.split("/", 3);
+        if (parts.length < 3 || parts[2].isEmpty()) return Optional.empty();
+        String pattern = "/" + parts[2];
+        return tryParse(parts[0] + "/" + parts[1])
+                .map(reference -> "to select a path inside an artifact, use " + Advice.quoted(reference.toString())
+                        + " --include " + Advice.quoted(pattern));
+    }
+
+    private static ContentResolver.Found findFile(String argument, FileLookup files) throws IOException {
+        try {
+            return files.find();
+        } catch (CommandFailure e) {
+            Optional<String> advice = includeAdvice(argument);
+            if (e.status() != ExitStatus.NOT_FOUND || advice.isEmpty()) throw e;
+            throw new CommandFailure(e.status(), e.code(), e.getMessage(), e.why(), advice.get());
         }
     }
 
@@ -68,7 +89,7 @@ public final class ArtifactLookup {
     /** {@code OWNER/NAME} is always an artifact. Any other argument is an offered file if there is one, and else an artifact. */
     public Meaning interpret(String argument, FileLookup files) throws IOException {
         Optional<Reference> reference = tryParse(argument);
-        if (reference.isEmpty()) return new Meaning.File(files.find());
+        if (reference.isEmpty()) return new Meaning.File(findFile(argument, files));
         if (reference.get().owner() != null) return new Meaning.Artifact(reference.get());
         ContentResolver.Found found;
         try {
