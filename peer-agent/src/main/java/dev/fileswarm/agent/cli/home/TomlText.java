@@ -139,6 +139,7 @@ final class TomlText {
 
     /** Finds the first statement that is invalid by itself or repeats a key. */
     private static String explain(String text, JacksonException failure) {
+        if (text.matches("(?s).*\\r(?!\\n).*")) return "lines end in CR; save the file with LF or CRLF line endings";
         Map<String, Integer> defined = new HashMap<>();
         for (TomlStatement statement : TomlStatement.split(text)) {
             String where = "line " + statement.line() + ": ";
@@ -151,7 +152,7 @@ final class TomlText {
                 return where + likelyMistake(statement, statement.in(text)).orElse(e.getOriginalMessage());
             }
         }
-        if (text.matches("(?s).*\\r(?!\\n).*")) return "lines end in CR; save the file with LF or CRLF line endings";
+
         String where = failure.getLocation() == null
                 ? ""
                 : "line " + failure.getLocation().getLineNr() + ": ";

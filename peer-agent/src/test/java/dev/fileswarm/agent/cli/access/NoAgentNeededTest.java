@@ -45,10 +45,10 @@ class NoAgentNeededTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            withdraw nosuch            | 3 | nothing is offered here as "nosuch"   | fileswarm list
-            pause nosuch               | 3 | there is no download "nosuch"         | fileswarm downloads
-            resume nosuch              | 3 | there is no download "nosuch"         | fileswarm downloads
-            cancel nosuch              | 3 | there is no download "nosuch"         | fileswarm downloads
+            withdraw nosuch            | 3 | "nosuch" is not shared from this machine | fileswarm shares
+            pause nosuch               | 3 | no such download: "nosuch"            | fileswarm downloads
+            resume nosuch              | 3 | no such download: "nosuch"            | fileswarm downloads
+            cancel nosuch              | 3 | no such download: "nosuch"            | fileswarm downloads
             message robret hello       | 3 | unknown peer "robret"             | did you mean robert?
             message robert %          | 2 | there is no text to send              | give some words
             broadcast %               | 2 | there is no text to send              | give some words
@@ -80,9 +80,8 @@ class NoAgentNeededTest {
 
         for (String folderHere : List.of("films", "."))
             assertThat(alice.run("withdraw", folderHere).err())
-                    .contains("nothing is offered here as \""
-                            + folder.resolve(folderHere).toRealPath() + "\"");
-        assertThat(alice.run("withdraw", "").err()).contains("nothing is offered here as \"\"");
+                    .contains("\"" + folder.resolve(folderHere).toRealPath() + "\" is not shared");
+        assertThat(alice.run("withdraw", "").err()).contains("\"\" is not shared");
     }
 
     @Test

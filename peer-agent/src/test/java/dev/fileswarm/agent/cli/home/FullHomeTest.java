@@ -56,7 +56,7 @@ class FullHomeTest {
 
                 assertThat(ran.status()).as(ran.err()).isEqualTo(1);
                 assertThat(ran.err())
-                        .contains("fileswarm: cannot ", alice.home() + "/", "no room is left", "  try: make room")
+                        .contains("fileswarm: cannot ", alice.home() + "/", "no space left", "  try: free some space")
                         .doesNotContain("internal error");
             }
             empty(alice.home());
@@ -77,7 +77,7 @@ class FullHomeTest {
 
             assertThat(ran.status()).as(ran.err()).isEqualTo(1);
             assertThat(ran.err())
-                    .contains(alice.home() + "/", "no room is left", "  try: make room")
+                    .contains(alice.home() + "/", "no space left", "  try: free some space")
                     .doesNotContain("internal error");
         }
     }

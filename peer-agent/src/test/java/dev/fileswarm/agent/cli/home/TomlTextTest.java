@@ -91,4 +91,10 @@ class TomlTextTest {
                 .hasMessageStartingWith("line 3: ")
                 .hasMessageContaining(cause);
     }
+
+    @Test
+    void old_macintosh_line_endings_are_named() {
+        assertThatThrownBy(() -> TomlText.parse("name = \"anna\"\rbind = \"::\"\r"))
+                .hasMessageContaining("lines end in CR");
+    }
 }
