@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.TestTracker;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,8 +15,9 @@ class UnderscoreHostTest {
     @ParameterizedTest
     @CsvSource({"my_tracker:8420, 200", "my_tracker, 200", "my_tracker:x, 400", "my_tracker!, 400"})
     void an_underscore_is_as_good_as_a_letter(String host, int status) throws IOException {
-        try (Socket socket =
-                new Socket("127.0.0.1", TestTracker.sharedClosed().url().getPort())) {
+        try (Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(),
+                TestTracker.sharedClosed().url().getPort())) {
             String request = "GET /api/v1/tracker HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
 

@@ -29,9 +29,9 @@ class FreshHomeTest {
             var list = atTerminal("a", tracker.url() + "\nanna\n").run("list");
             var get = atTerminal("b", tracker.url() + "\nbob\n").run("get", "notes.txt");
 
-            assertThat(list.err()).contains("join link").doesNotContain("1 of 3");
+            assertThat(list.err()).containsIgnoringCase("join link").doesNotContain("1 of 3");
             assertThat(list.status()).isZero();
-            assertThat(get.err()).contains("join link").doesNotContain("1 of 3");
+            assertThat(get.err()).containsIgnoringCase("join link").doesNotContain("1 of 3");
             assertThat(tracker.peer("bob")).isNotNull();
         }
     }

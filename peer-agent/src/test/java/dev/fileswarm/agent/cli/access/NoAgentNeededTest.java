@@ -45,13 +45,13 @@ class NoAgentNeededTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            withdraw nosuch            | 3 | "nosuch" is not shared from this machine | fileswarm shares
-            pause nosuch               | 3 | no such download: "nosuch"            | fileswarm downloads
-            resume nosuch              | 3 | no such download: "nosuch"            | fileswarm downloads
-            cancel nosuch              | 3 | no such download: "nosuch"            | fileswarm downloads
+            withdraw nosuch            | 3 | "nosuch" is not shared from this machine | see what is shared: fileswarm shares
+            pause nosuch               | 3 | no such download: "nosuch"            | list them: fileswarm downloads
+            resume nosuch              | 3 | no such download: "nosuch"            | list them: fileswarm downloads
+            cancel nosuch              | 3 | no such download: "nosuch"            | list them: fileswarm downloads
             message robret hello       | 3 | unknown peer "robret"             | did you mean robert?
-            message robert %          | 2 | there is no text to send              | give some words
-            broadcast %               | 2 | there is no text to send              | give some words
+            message robert %          | 2 | the message is empty                  | add the text to send
+            broadcast %               | 2 | the message is empty                  | add the text to send
             block xyzzyplugh           | 3 | unknown peer "xyzzyplugh"         | fileswarm who
             private start robret       | 3 | unknown peer "robret"             | did you mean robert?
             private robret hello       | 3 | unknown peer "robret"             | did you mean robert?

@@ -106,7 +106,7 @@ class FullHomeTest {
 
             assertThat(ran.status()).as(ran.err()).isZero();
             assertThat(ran.out()).isEqualTo("no files are offered by anybody online\n");
-            assertThat(ran.err()).contains("not kept", alice.home() + "/", "read-only");
+            assertThat(ran.err()).contains("cannot save the list", alice.home() + "/", "read-only");
         }
     }
 

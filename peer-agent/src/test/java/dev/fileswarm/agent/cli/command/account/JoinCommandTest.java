@@ -170,7 +170,7 @@ class JoinCommandTest {
             var plain = fileswarm.run("join", "http://127.0.0.1:" + tls.getPort());
 
             assertThat(plain.status()).isEqualTo(1);
-            assertThat(plain.err()).contains("expects https", "link that the tracker printed");
+            assertThat(plain.err()).contains("expects https", "address that the tracker printed");
         }
     }
 
