@@ -40,7 +40,7 @@ public final class Permissions {
     public static void replaceKeeping(Path from, Path to, boolean isExecutable) throws IOException {
         replace(from, to, mode -> {
             if (isExecutable == ((mode & OWNER_EXECUTE) != 0)) return mode;
-            return isExecutable ? mode | OWNER_EXECUTE | (mode & READ) >> 2 : mode & ~EXECUTE;
+            return isExecutable ? mode | OWNER_EXECUTE | ((mode & READ) >> 2) : mode & ~EXECUTE;
         });
     }
 

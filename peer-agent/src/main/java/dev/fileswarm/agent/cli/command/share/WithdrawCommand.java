@@ -18,10 +18,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
+/** Stops serving files and artifacts. */
+@NullMarked
 @CommandLine.Command(
         name = "withdraw",
         description = "Stop sharing files or artifacts",
@@ -39,18 +42,19 @@ public final class WithdrawCommand extends Command {
             arity = "1..*",
             paramLabel = "FILE",
             description = "Name, path, folder, content id or id prefix, or artifact.")
-    List<String> files;
+    List<String> files = List.of();
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<ServedItem> unfinished = ServedItem.unfinishedDownloads(home());
-        Map<Boolean, List<String>> byIsUnfinished = files.stream()
-                .collect(Collectors.partitioningBy(
-                        word -> !namedBy(word, unfinished).isEmpty()));
+        List<String> ofUnfinished = files.stream()
+                .filter(word -> !namedBy(word, unfinished).isEmpty())
+                .toList();
+        List<String> others =
+                files.stream().filter(word -> !ofUnfinished.contains(word)).toList();
         List<Share> withdrawn = new ArrayList<>();
-        if (!byIsUnfinished.get(false).isEmpty()) withdrawn.addAll(withdrawShared(byIsUnfinished.get(false)));
-        for (String word : byIsUnfinished.get(true))
-            withdrawn.addAll(withdrawOrCancel(word, namedBy(word, unfinished)));
+        if (!others.isEmpty()) withdrawn.addAll(withdrawShared(others));
+        for (String word : ofUnfinished) withdrawn.addAll(withdrawOrCancel(word, namedBy(word, unfinished)));
         for (Share share : withdrawn) {
             output().line(output().wording(
                             "withdrew " + share.name(), "withdrawn " + share.name() + "  " + share.content()));
@@ -117,16 +121,19 @@ public final class WithdrawCommand extends Command {
                 && !Files.isRegularFile(surroundings().resolve(Path.of(word)));
     }
 
-    /** A folder here stands for all that was offered of it. */
+    /** Returns the real path if the word names a local folder or path, since shares are recorded by that. */
     private String meant(String file) {
         try {
             Path here = surroundings().resolve(Path.of(file));
             if (!file.isEmpty() && Files.isDirectory(here))
                 return here.toRealPath().toString();
             if (file.contains("/") && Files.isRegularFile(here))
-                return here.getParent().toRealPath().resolve(here.getFileName()).toString();
+                return Objects.requireNonNull(here.getParent())
+                        .toRealPath()
+                        .resolve(here.getFileName())
+                        .toString();
         } catch (IOException | InvalidPathException e) {
-            // it is none
+            // The agent takes it as a name.
         }
         return surroundings().absoluteIfPath(file);
     }
