@@ -59,6 +59,12 @@ public final class LocalApi implements AutoCloseable {
         } catch (IOException e) {
             LOG.debug("could not remove {}", addressFile, e);
         }
-        server.stop();
+        // Jetty fails to stop on an interrupted thread, as after a Ctrl-C during a write to a slow disk.
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            server.stop();
+        } finally {
+            if (wasInterrupted) Thread.currentThread().interrupt();
+        }
     }
 }

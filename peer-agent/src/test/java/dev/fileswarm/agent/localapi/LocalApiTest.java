@@ -290,4 +290,14 @@ class LocalApiTest {
         assertThat(end.get(20, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
         assertThat(agent.people.interrupted.await(20, TimeUnit.SECONDS)).isTrue();
     }
+
+    @Test
+    void an_interrupted_thread_can_close_the_api_and_stays_interrupted() {
+        Thread.currentThread().interrupt();
+
+        api.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(home.resolve(LocalApiAddress.FILE_NAME)).doesNotExist();
+    }
 }
