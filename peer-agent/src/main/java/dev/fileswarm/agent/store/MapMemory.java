@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 sealed interface MapMemory extends AutoCloseable {
     /** Maps the file, or keeps a copy of it if its file system has no shared mappings, as FUSE without a page cache. */
+    @SuppressWarnings("MustBeClosedChecker") // the result owns the arena, and closes it
     static MapMemory of(FileChannel file, long sizeBytes) throws IOException {
         Arena arena = Arena.ofShared();
         try {

@@ -29,7 +29,8 @@ public final class Volume {
 
     /** Fails if a name, or a relative path, has a character that the file system forbids. */
     public void requireName(String name) throws IOException {
-        for (char character : UNPORTABLE_CHARACTERS.toCharArray()) {
+        for (int i = 0; i < UNPORTABLE_CHARACTERS.length(); i++) {
+            char character = UNPORTABLE_CHARACTERS.charAt(i);
             if (name.indexOf(character) < 0 || !forbidden.computeIfAbsent(character, this::forbids)) continue;
             throw refusal(
                     StoreException.Kind.NAME_REFUSED,
