@@ -16,7 +16,6 @@ public final class NearestWord {
             Map.entry("find", "search"),
             Map.entry("share", "offer"),
             Map.entry("upload", "offer"),
-            Map.entry("rm", "withdraw"),
             Map.entry("remove", "withdraw"),
             Map.entry("fetch", "get"),
             Map.entry("say", "message"),
