@@ -976,12 +976,10 @@ paths:
         required: true
         schema:
           type: string
-          maxLength: 255
           not:
             type: string
-            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
-              u3164\\uFFA0]*$"
-          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
       responses:
         "204":
           description: No Content
@@ -1136,12 +1134,10 @@ paths:
         required: true
         schema:
           type: string
-          maxLength: 255
           not:
             type: string
-            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
-              u3164\\uFFA0]*$"
-          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
       responses:
         "200":
           content:
@@ -1293,12 +1289,10 @@ paths:
         required: true
         schema:
           type: string
-          maxLength: 255
           not:
             type: string
-            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
-              u3164\\uFFA0]*$"
-          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
       requestBody:
         content:
           application/json:
@@ -8062,6 +8056,17 @@ components:
         required:
         - nonce
         - signature
+      else:
+        additionalProperties: true
+        properties:
+          nonce:
+            type: "null"
+          signature:
+            type: "null"
+          tcpPort:
+            maximum: 0
+          udpPort:
+            maximum: 0
       additionalProperties: false
       description: A key requires a nonce and a signature. A name without a key cannot
         serve files.

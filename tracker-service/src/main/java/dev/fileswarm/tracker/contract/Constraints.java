@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.contract;
 
 import static java.util.Map.entry;
 
+import io.swagger.v3.core.util.AnnotationsUtils;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.media.Schema;
@@ -77,8 +78,12 @@ class Constraints implements GlobalOpenApiCustomizer {
 
     private static void constrainParameters(Operation operation) {
         if (operation.getParameters() == null) return;
-        for (Parameter parameter : operation.getParameters())
+        for (Parameter parameter : operation.getParameters()) {
+            // springdoc shares one schema among path variables of the same type.
+            if (parameter.getIn().equals("path"))
+                parameter.setSchema(AnnotationsUtils.clone(parameter.getSchema(), true));
             constrain(operation.getTags().getFirst(), parameter.getName(), parameter.getSchema());
+        }
     }
 
     /** A pattern from an annotation takes precedence over a rule. */

@@ -138,12 +138,19 @@ final class ValueSchemas {
                 List.of(having("map", ofType("string")), having("complete", isTrue()), having("gone", isTrue())));
     }
 
-    /** A registration with a key also has a nonce and a signature. */
+    /** A registration with a key also has a nonce and a signature. One without a key has neither, and no ports. */
     static void proofWithKey(Schema<?> schema) {
         schema.setIf(having("key", ofType("string")));
         schema.setThen(having("nonce", ofType("string"))
                 .addProperty("signature", ofType("string"))
                 .addRequiredItem("signature"));
+        Schema<?> noPort = new JsonSchema().maximum(BigDecimal.ZERO);
+        schema.setElse(new JsonSchema()
+                .addProperty("nonce", ofType("null"))
+                .addProperty("signature", ofType("null"))
+                .addProperty("tcpPort", noPort)
+                .addProperty("udpPort", noPort)
+                .additionalProperties(true));
     }
 
     /** Makes a pattern match the whole value, as it does in Java. In JSON Schema it would match any part. */

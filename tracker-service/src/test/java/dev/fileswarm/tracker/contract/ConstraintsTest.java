@@ -61,6 +61,8 @@ class ConstraintsTest {
         listArtifacts | name    | big model.v2      | true
         listArtifacts | name    | .hidden           | false
         listArtifacts | name    | a:b               | false
+        getTag        | tag     | stable-1.0        | true
+        getTag        | tag     | v7                | false
         listPeers     | since   | 60                | true
         listPeers     | since   | P1DT2H0.5S        | true
         listPeers     | since   | PT                | false
@@ -76,7 +78,7 @@ class ConstraintsTest {
                 .path("schema");
         String encoded = URLEncoder.encode(value, UTF_8);
         String path = operation.path().contains("{")
-                ? operation.path().replace("{" + name + "}", encoded)
+                ? operation.path().replace("{" + name + "}", encoded).replaceAll("\\{\\w+}", "ann")
                 : operation.path() + "?" + name + "=" + encoded;
 
         assertAgreement(valid, contract.violations(schema, Api.JSON.valueToTree(value)), ann.get(path));
@@ -90,6 +92,7 @@ class ConstraintsTest {
         heartbeat       | {"epoch": null}                                               | true
         heartbeat       | null                                                          | true
         registerPeer    | {"name": "ben", "key": null, "tcpPort": null}                 | true
+        registerPeer    | {"name": "dora", "tcpPort": 2000}                             | false
         registerPeer    | {"name": ""}                                                  | false
         registerPeer    | {"name": "cid", "key": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"} | false
         sendMessage     | {"to": "nobody", "text": "a\\nb", "id": null}                 | true

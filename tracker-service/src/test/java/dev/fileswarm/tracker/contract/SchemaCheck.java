@@ -42,7 +42,7 @@ final class SchemaCheck {
         if (schema.has("const") && !schema.get("const").equals(value))
             findings.add(at + " is not " + schema.get("const"));
         if (schema.has("not") && matches(schema.get("not"), value)) findings.add(at + " is excluded");
-        if (schema.has("if") && matches(schema.get("if"), value)) check(at, schema.path("then"), value);
+        if (schema.has("if")) check(at, schema.path(matches(schema.get("if"), value) ? "then" : "else"), value);
         if (schema.has("oneOf")
                 && schema.get("oneOf")
                                 .valueStream()
