@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 final class Terminal {
     private Terminal() {}
 
+    @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null again when there is no terminal
     static boolean isStandardOutput() {
         try {
             String device = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
