@@ -121,7 +121,6 @@ class DownloadsTest extends ProviderAndAgent {
 
     @Test
     void a_download_that_stopped_before_anything_came_is_not_listed() throws Exception {
-        provider = open("provider");
         assertThat(agent.fetch(wanted.pausedAfter(0), NOBODY).heldChunks()).isZero();
         assertThat(agent.downloads().list()).isEmpty();
     }

@@ -75,7 +75,7 @@ final class DownloadMeter {
             return List.of("waiting for " + awaited(progress.peers()), Sizes.time(idle.toSeconds()), amount);
         }
         List<String> details = new ArrayList<>();
-        if (progress.bytesPerSecond() > 0) details.add(Count.rate(progress.bytesPerSecond()));
+        if (progress.bytesPerSecond() > 0) details.add(Count.rate((double) progress.bytesPerSecond()));
         if (progress.secondsLeft() != null) details.add(Sizes.time(progress.secondsLeft()) + " left");
         details.add(amount);
         if (progress.files() != null) details.add(progress.files() + "/" + progress.totalFiles() + " files");

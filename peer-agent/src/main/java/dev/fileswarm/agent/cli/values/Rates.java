@@ -43,7 +43,7 @@ public final class Rates {
 
     /** Such as {@code 10.0 MB/s}; {@code no limit} for 0. */
     public static String ofLimit(long bytesPerSecond) {
-        return bytesPerSecond == 0 ? "no limit" : Count.rate(bytesPerSecond);
+        return bytesPerSecond == 0 ? "no limit" : Count.rate((double) bytesPerSecond);
     }
 
     private static OptionalLong unitBits(String unit) {

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.tree.reuse;
 
-import dev.fileswarm.agent.hash.BlockReader;
 import dev.fileswarm.agent.hash.ContentHasher;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.model.ChunkLayout;
@@ -10,7 +9,6 @@ import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.staging.KeptFiles;
 import dev.fileswarm.agent.tree.staging.UpdatePlan;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -66,17 +64,11 @@ public final class ReuseSearch {
     /** Finds equal files in a held tree, which must stay open as long as the map is used. */
     public void findEqualFilesIn(HeldTree tree) {
         if (equalFiles.isComplete()) return;
-        BlockReader body = (into, offset) -> {
-            TreeEntry.File file =
-                    tree.index().filesIn(offset, 1).stream().findFirst().orElseThrow(EOFException::new);
-            Path path = tree.findUnchanged(file).orElseThrow(() -> new IOException(file.path() + " has changed"));
-            new LocalFile(path).read(into, offset - file.bodyOffset());
-        };
         for (TreeEntry.File file : tree.index().files()) {
             long key = Locations.keyOf(file.content());
-            // Each file gets a source of its own, so that no read spans two files.
+
             if (equalFiles.lacks(key) && tree.findUnchanged(file).isPresent())
-                equalFiles.offer(key, body::read, file.bodyOffset());
+                equalFiles.offer(key, new HeldFile(tree, file.bodyOffset()), 0);
         }
     }
 

@@ -43,7 +43,7 @@ class DetachedTest {
             assertThat(echo("started", in, out)).isEqualTo("started");
 
             String[] stat =
-                    Files.readString(Path.of("/proc/" + child.pid() + "/stat")).split(" ");
+                    Files.readString(Path.of("/proc/" + child.pid() + "/stat")).split(" ", -1);
 
             assertThat(stat[1]).as("program").isEqualTo("(cat)");
             assertThat(stat[5]).as("session").isEqualTo(Long.toString(child.pid()));
