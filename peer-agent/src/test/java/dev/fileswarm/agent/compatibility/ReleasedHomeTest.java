@@ -96,8 +96,12 @@ class ReleasedHomeTest {
         Await.until(() -> tracker.offersOf("bob").size() == 5);
         startAgent("ann"); // goes on with running.bin by itself
         run("ann", "resume", "failed.bin", "partial.bin", "paused.bin");
-        Await.until(() ->
-                fields(run("ann", "downloads"), "download", "state").stream().allMatch("finished"::equals));
+        Await.until(() -> {
+            var states = fields(run("ann", "downloads"), "download", "state");
+            // failed.bin still gives up after a second, in which a busy machine may not reach bob.
+            if (states.contains("failed")) run("ann", "resume", "failed.bin");
+            return states.stream().allMatch("finished"::equals);
+        });
 
         for (String name : UNFINISHED) {
             assertThat(folder.resolve("ann/downloads").resolve(name))

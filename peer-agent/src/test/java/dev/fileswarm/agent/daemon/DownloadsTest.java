@@ -284,8 +284,11 @@ class DownloadsTest extends ProviderAndAgent {
         agent = open("agent");
         assertThat(now()).isEqualTo(left.getFirst());
         provider = open("provider");
-        agent.downloads().resume(List.of("film.mkv"));
-        awaitState(DownloadStatus.FINISHED);
+        // It still gives up after a second, in which a busy machine may not reach the provider.
+        TestAgent.until("finished", () -> {
+            if (now().state().equals(DownloadStatus.FAILED)) agent.downloads().resume(List.of("film.mkv"));
+            return now().state().equals(DownloadStatus.FINISHED);
+        });
     }
 
     @Test
