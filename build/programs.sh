@@ -57,7 +57,7 @@ has_changed() {
 build_if_stale() {
     if [ -n "${FILESWARM_NO_BUILD:-}" ]; then
         case ${1:-} in
-            tracker | store) [ -f "$executable_tracker_jar" ] ;;
+            tracker | store) [ -f "$executable_tracker_jar" ] || [ -f "$unpacked_tracker_jar" ] ;;
             *) [ -f "$agent_jar" ] ;;
         esac || die "not built yet, and FILESWARM_NO_BUILD is set: run 'fileswarm build'"
     elif [ ! -f "$executable_tracker_jar" ] || [ ! -f "$agent_jar" ]; then

@@ -231,13 +231,13 @@ join_tracker() {
         fail "Fileswarm is installed, but joining $url failed" "correct the error above and run this line again" $?
 }
 
-start_service() {
-    if [ -n "$upgraded" ] && fileswarm service status >/dev/null 2>&1; then
+# Runs before the join: if that fails, the next run finds the archive installed and has no reason to restart.
+restart_upgraded() {
+    if fileswarm service status >/dev/null 2>&1; then
         fileswarm service restart
-    elif [ -n "$upgraded" ] && [ -z "$service" ]; then
+    elif [ -z "$service" ]; then
         say "an agent that is running keeps the previous version until you stop it: fileswarm stop"
     fi
-    if [ -n "$service" ]; then fileswarm service install; fi
 }
 
 print_next_step() {
@@ -257,17 +257,16 @@ main() {
     check_target
     choose_archive
     installed=$(cat "$target/$stamp" 2>/dev/null || true)
-    upgraded=
     if [ "$installed" = "$sum" ] && [ -x "$launcher" ]; then
         say "${archive%.tar.gz} is already installed in $target"
     else
         install_archive
-        upgraded=$installed
         say "installed ${archive%.tar.gz} in $target"
+        if [ -n "$installed" ]; then restart_upgraded; fi
     fi
     if [ -n "$system" ]; then create_account; fi
     join_tracker
-    start_service
+    if [ -n "$service" ]; then fileswarm service install; fi
     print_next_step
 }
 

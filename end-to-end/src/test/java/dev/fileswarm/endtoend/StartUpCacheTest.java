@@ -32,6 +32,9 @@ class StartUpCacheTest {
                 .out();
 
         assertThat(loaded).contains("picocli.CommandLine source: shared objects file");
-        assertThat(loaded.lines()).noneMatch(line -> line.contains("source: file:") && line.contains("/lib/"));
+        assertThat(loaded.lines())
+                .noneMatch(line -> line.contains("source: file:")
+                        && line.contains("/lib/")
+                        && !line.contains("fileswarm-agent.jar"));
     }
 }

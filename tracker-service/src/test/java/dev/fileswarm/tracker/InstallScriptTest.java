@@ -138,7 +138,7 @@ class InstallScriptTest {
         succeed(line);
 
         assertThat(machine.home().resolve(".local/bin/fileswarm")).content().contains("# upgraded");
-        assertThat(machine.calls()).endsWith("service status", "service restart");
+        assertThat(machine.calls()).containsSequence("service status", "service restart");
     }
 
     @Test

@@ -110,10 +110,6 @@ public final class SystemAccount {
         environment.put("FILESWARM_SERVICE", UNIT);
         environment.put("FILESWARM_JAVA_HOME", installation.javaHome().toString());
         environment.put("FILESWARM_NO_BUILD", "1");
-        // To write its performance counters, the JVM leaves the working folder. It cannot return to one that the
-        // account
-        // may not read, such as /root, and relative paths would then point into /tmp.
-        environment.merge("FILESWARM_JAVA_OPTS", "-XX:+PerfDisableSharedMem", (given, added) -> given + " " + added);
         return environment;
     }
 

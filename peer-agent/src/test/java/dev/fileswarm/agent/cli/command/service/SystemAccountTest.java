@@ -38,7 +38,6 @@ class SystemAccountTest {
                 .endsWith(launcher.toString(), "broadcast", "try", "--system");
         assertThat(relay.environment())
                 .containsEntry("FILESWARM_HOME", "/var/lib/fileswarm")
-                .containsEntry("FILESWARM_JAVA_OPTS", "-XX:+PerfDisableSharedMem")
                 .containsEntry("TERM", "xterm")
                 .doesNotContainKey("API_TOKEN");
     }
