@@ -150,8 +150,10 @@ final class ExtraAddresses implements PresenceListener {
         }
     }
 
-    /** An older tracker lists a single claimed host. */
+    /** An older tracker lists a single claimed host, and lists it first. So one is claimed only if the listing is of no use. */
     private PeerInfo claimOne(List<String> hosts) throws TrackerException {
+        boolean isUsable = !tracker.usesProxy() && !listed.stream().allMatch(PeerEndpoint::isLoopback);
+        if (isUsable) return tracker.peer(self);
         for (String host : hosts) {
             try {
                 return tracker.update(self, null, null, host);

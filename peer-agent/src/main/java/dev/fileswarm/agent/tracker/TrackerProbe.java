@@ -18,23 +18,33 @@ public final class TrackerProbe {
 
     /** Whether a tracker responds. A refusal or an untrusted certificate counts, so that the real request reports it. */
     public boolean responds(TrackerAddress address) {
+        return probe(address) != Answer.NONE;
+    }
+
+    private enum Answer {
+        TRACKER,
+        REFUSAL,
+        NONE
+    }
+
+    private Answer probe(TrackerAddress address) {
         try (TrackerClient client = new TrackerClient(List.of(address), proxy, ONE_TRY, RetryListener.NONE)) {
             client.info();
-            return true;
+            return Answer.TRACKER;
         } catch (TrackerUnreachableException | UnreadableAnswerException e) {
-            return false;
+            return Answer.NONE;
         } catch (TrackerException e) {
-            return true;
+            return Answer.REFUSAL;
         }
     }
 
-    /** For an address written without a port: keeps the default port, unless only the scheme's own port responds. */
+    /** For an address written without a port: keeps the default port, unless only the scheme's own port has a tracker. Any web site may refuse there. */
     public TrackerAddress choosePort(TrackerAddress address) {
         return choosePort(address, address.secure() ? 443 : 80);
     }
 
     TrackerAddress choosePort(TrackerAddress address, int fallbackPort) {
         TrackerAddress fallback = address.withPort(fallbackPort);
-        return !responds(address) && responds(fallback) ? fallback : address;
+        return !responds(address) && probe(fallback) == Answer.TRACKER ? fallback : address;
     }
 }

@@ -95,6 +95,16 @@ class ExtraAddressesTest {
         assertThat(tracker.peer("anna").host).isEqualTo(IPV4);
     }
 
+    @Test
+    void an_older_tracker_keeps_an_address_that_other_machines_can_use() throws IOException {
+        tracker.intercept(request ->
+                request.getMethod().equals("PUT") ? FakeTracker.problem(404, "not-found", "no such path") : null);
+
+        connectFrom(IPV4);
+
+        assertThat(tracker.peer("anna").host).isEqualTo(IPV4);
+    }
+
     private void connectFrom(String host) throws IOException {
         tracker.peer("anna").host = host;
         addresses.signedIn(signIn());

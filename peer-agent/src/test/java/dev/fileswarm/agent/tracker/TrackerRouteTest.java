@@ -78,6 +78,8 @@ class TrackerRouteTest {
 
             other.intercept(request -> FakeTracker.json(200, "text/html", "a web site"));
             assertThat(probe.choosePort(silent, other.port())).isEqualTo(silent);
+            other.intercept(request -> FakeTracker.problem(403, "forbidden", "another service"));
+            assertThat(probe.choosePort(silent, other.port())).isEqualTo(silent);
         }
     }
 
