@@ -19,6 +19,8 @@ public final class Permissions {
     private static final int SET_ID_AND_STICKY = 07000;
     private static final int OWNER_READ_WRITE = 0600;
     private static final int OWNER_EXECUTE = 0100;
+    private static final int GROUP = 0070;
+    private static final int OTHERS = 0007;
     private static final int READ = 0444;
     private static final int EXECUTE = 0111;
 
@@ -50,8 +52,10 @@ public final class Permissions {
             return;
         }
         int mode = adjust.applyAsInt(modeOf(to));
-        set(from, mode | OWNER_READ_WRITE); // a download whose rename fails has to reopen its data
         copyIfAllowed("unix:gid", to, from);
+        // The former group's rights must not pass to another group.
+        if (read("unix:gid", from) != read("unix:gid", to)) mode &= ~GROUP | ((mode & OTHERS) << 3);
+        set(from, mode | OWNER_READ_WRITE); // a download whose rename fails has to reopen its data
         copyIfAllowed("unix:uid", to, from);
         Placement.replacing(from, to);
         set(to, mode);

@@ -39,7 +39,7 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         if (MissingPath.isUndecodable(output)) throw invalidOutput("the path given for -o is not valid UTF-8");
         if (output.chars().anyMatch(Character::isISOControl))
             throw invalidOutput("the path given for -o contains control characters");
-        Path path = base.resolve(output).normalize();
+        Path path = resolve(base, output);
         String last = output.substring(output.lastIndexOf('/') + 1);
         if (output.endsWith("/") || last.equals(".") || last.equals("..")) return onDisk(path, null);
         try {
@@ -48,6 +48,20 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
             throw invalidOutput(e.problem());
         }
         return onDisk(Objects.requireNonNull(path.getParent()), last);
+    }
+
+    /** Resolves {@code ..} as the kernel does: after a link, it leads to the parent of the link's target. */
+    private static Path resolve(Path base, String output) {
+        Path path = output.startsWith("/") ? base.getRoot() : base;
+        for (Path name : Path.of(output)) {
+            try {
+                if (name.toString().equals("..") && Files.exists(path)) path = path.toRealPath();
+            } catch (IOException e) {
+                throw invalidOutput("cannot resolve " + path + ": " + e.getMessage());
+            }
+            path = path.resolve(name).normalize();
+        }
+        return path;
     }
 
     private static Destination onDisk(Path folder, @Nullable String name) {

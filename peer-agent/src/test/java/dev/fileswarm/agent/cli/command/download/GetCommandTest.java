@@ -134,6 +134,15 @@ class GetCommandTest {
     }
 
     @Test
+    void two_dots_after_a_link_lead_to_the_parent_of_its_target() throws IOException {
+        Files.createSymbolicLink(out.resolve("link"), Files.createDirectories(out.resolve("far/away")));
+
+        get("a.csv", "-o", "link/../copy");
+
+        assertThat(out.resolve("far/copy")).hasContent("a.csv");
+    }
+
+    @Test
     void missing_folders_are_created() {
         AgentHomes.succeed(
                 ben, "get", "a.csv", "--into", out.resolve("new/deep").toString());
