@@ -144,7 +144,7 @@ class PredecessorsTest {
 
         Fileswarm.Result stopped = bert.typing("rather not\n", get.split(" "));
         assertThat(stopped.expect(130).err())
-                .contains("50 % is here")
+                .contains("50 % downloaded")
                 .contains("stopped halves.bin at 50 %")
                 .contains("kept");
         assertThat(into.resolve("halves.bin")).doesNotExist();

@@ -43,9 +43,8 @@ record Announcement(
                 "health",
                 "http://" + HostAddresses.urlHost(options.managementBind()) + ":" + managementPort
                         + "/actuator/health"));
-        lines.add(
-                line("data", data + (options.mongoUri() == null ? " (embedded store)" : " (the store is in MongoDB)")));
-        lines.add(line("access", access()));
+        lines.add(line("data", data + store(terminal)));
+        lines.add(line("access", access(terminal)));
         if (!options.isOpen()) lines.addAll(joining());
         if (terminal) lines.addAll(alternatives());
         if (terminal) lines.addAll(installing());
@@ -74,9 +73,20 @@ record Announcement(
         return certificate == null ? "http" : "https";
     }
 
-    private String access() {
-        String who =
-                options.isOpen() ? "open: anyone who can connect may read and register" : "closed: join link needed";
+    /** Scripts may match the piped banner, so its wording never changes. */
+    private String store(boolean terminal) {
+        if (options.mongoUri() != null)
+            return terminal ? " (the store is in MongoDB)" : " (accounts and files are in the MongoDB given)";
+        return terminal
+                ? " (embedded store; other users of this host can open it)"
+                : " (embedded store: suits a team, not a city; no login, so keep this host to one user; --mongodb for more)";
+    }
+
+    private String access(boolean terminal) {
+        String open = terminal
+                ? "open: anyone who can connect may read and register"
+                : "open: whoever reaches it may read and register";
+        String who = options.isOpen() ? open : "closed: join link needed";
         return who + (certificate == null ? ", HTTP" : ", HTTPS");
     }
 

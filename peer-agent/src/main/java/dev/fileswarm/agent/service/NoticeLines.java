@@ -54,12 +54,35 @@ public final class NoticeLines {
         };
     }
 
-    /** The same for a log, which is no place for what people say to each other. */
-    public static String withoutTalk(Notice notice) {
+    /** The line for a terminal. Scripts may match that of {@link #of}, which therefore never changes. */
+    public static String onTerminal(Notice notice) {
+        return switch (notice) {
+            case Notice.TrackerGone gone ->
+                "the tracker is unreachable (" + gone.why() + "); retrying, and still serving files";
+            case Notice.TrackerBack _ -> "reconnected to the tracker";
+            case Notice.ServeStarted started -> started.peer() + " is downloading " + started.file();
+            case Notice.ServeFinished finished ->
+                String.format(
+                        Locale.ROOT,
+                        "sent %,d bytes of %s to %s in %.1f s%s",
+                        finished.bytes(),
+                        finished.file(),
+                        finished.peer(),
+                        finished.seconds(),
+                        carriers(finished.transports()));
+            case Notice.KeyChanged changed ->
+                "REFUSED " + changed.peer() + ": its key has changed; to compare keys: fileswarm fingerprint "
+                        + changed.peer();
+            default -> of(notice);
+        };
+    }
+
+    /** The line for a log, which is no place for what people say to each other. */
+    public static String withoutTalk(Notice notice, boolean isOnTerminal) {
         return switch (notice) {
             case Notice.Message message -> "a message from " + message.from() + " (fileswarm inbox shows it)";
             case Notice.PrivateText said -> "a private text from " + said.peer() + " (fileswarm inbox shows it)";
-            default -> of(notice);
+            default -> isOnTerminal ? onTerminal(notice) : of(notice);
         };
     }
 

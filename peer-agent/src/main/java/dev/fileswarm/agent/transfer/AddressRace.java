@@ -53,7 +53,7 @@ final class AddressRace implements AutoCloseable {
             Link link = dialer.dial(address);
             if (key == null || link.remoteKey().equals(key)) return new Result.Reached(link);
             link.close();
-            return new Result.Missed(address + " is somebody with another key");
+            return new Result.Missed(address + " answered with a different key");
         } catch (IOException e) {
             return new Result.Missed(e.getMessage());
         } catch (RuntimeException e) {

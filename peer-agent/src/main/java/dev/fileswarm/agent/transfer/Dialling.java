@@ -124,7 +124,7 @@ final class Dialling {
         try {
             return link.get(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new PeerUnavailableException(name, CloseReason.TIMED_OUT, "nobody finished dialling it", e);
+            throw new PeerUnavailableException(name, CloseReason.TIMED_OUT, "the connection attempt timed out", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof PeerUnavailableException unavailable
                     ? unavailable

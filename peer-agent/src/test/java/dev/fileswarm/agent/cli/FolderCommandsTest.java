@@ -202,7 +202,9 @@ class FolderCommandsTest {
         assertThat(script.err()).contains("paths are dropped", "1 link and 1 dot-file", "push");
         succeed(anna, "withdraw", source.toString());
 
-        assertThat(person(anna, "n\n").run("offer", source.toString()).out()).startsWith("offered data.csv");
+        assertThat(person(anna, "n\n").run("offer", source.toString()).out())
+                .contains("data.csv  7 B")
+                .doesNotContain("pushed");
         assertThat(person(anna, "\n").run("offer", source.toString()).out()).startsWith("pushed anna/" + name);
         assertThat(anna.run("withdraw", source.toString()).out().lines()).hasSize(3);
     }

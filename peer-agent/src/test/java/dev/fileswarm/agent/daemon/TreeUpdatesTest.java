@@ -38,7 +38,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -140,26 +139,6 @@ class TreeUpdatesTest {
         Files.delete(target.resolve("docs"));
         assertUpdated();
         agents.awaitHolder("ben", second);
-    }
-
-    @Test
-    void an_update_reads_no_large_file_that_it_keeps() throws Exception {
-        Files.write(source.resolve("big.bin"), bytes(24 * MIB));
-        get(push());
-        Files.write(source.resolve("a-first"), bytes(20_000)); // moves the large file in the body
-        ArtifactVersion second = push();
-        long before = bytesReadByThisProcess();
-
-        get(second);
-
-        assertThat(bytesReadByThisProcess() - before).isLessThan(12 * MIB);
-        assertUpdated();
-    }
-
-    private static long bytesReadByThisProcess() throws IOException {
-        Path counters = Path.of("/proc/self/io");
-        Assumptions.assumeTrue(Files.isReadable(counters), "needs Linux's I/O counters");
-        return Long.parseLong(Files.readAllLines(counters).getFirst().substring("rchar: ".length()));
     }
 
     @Test

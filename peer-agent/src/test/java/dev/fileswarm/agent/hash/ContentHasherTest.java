@@ -158,7 +158,7 @@ class ContentHasherTest {
                     if (now != null) makeUnchecked(now, file);
                 }))
                 .isInstanceOf(FileChangingException.class)
-                .hasMessageContaining("large: it changed while it was read");
+                .hasMessageContaining("large: it changed while it was being read");
     }
 
     private static void makeUnchecked(Change change, Path file) {

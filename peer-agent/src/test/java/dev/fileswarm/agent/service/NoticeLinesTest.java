@@ -6,6 +6,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NoticeLinesTest {
+    @Test
+    void only_a_terminal_gets_the_plain_wording() {
+        Notice back = new Notice.TrackerBack();
+
+        assertThat(NoticeLines.withoutTalk(back, true)).isEqualTo("reconnected to the tracker");
+        assertThat(NoticeLines.withoutTalk(back, false)).isEqualTo("the tracker is back");
+    }
+
     private static String line(Transports transports) {
         long bytes = transports.tcpBytes() + transports.udpBytes();
         return NoticeLines.of(new Notice.ServeFinished("ben", "a.bin", "id", bytes, 1.5, transports, "it was enough"));

@@ -147,7 +147,7 @@ class HostilePeerTest {
     void whoeverAnswersForAnotherIsNotTalkedTo() {
         assertThatThrownBy(() -> alice.pool.connect(
                         new PeerName("carol"), PeerIdentity.generate().key(), List.of(bob.address())))
-                .hasMessage("No link to carol: " + bob.address() + " is somebody with another key");
+                .hasMessage("No link to carol: " + bob.address() + " answered with a different key");
         assertThatThrownBy(() -> alice.pool.connect(new PeerName("carol"), bob.identity.key(), List.of(bob.address())))
                 .hasMessage("No link to carol: dialled carol, answered bob");
     }

@@ -121,7 +121,7 @@ class PeerPoolLinksTest {
                     .isInstanceOf(PeerUnavailableException.class)
                     .hasMessageStartingWith("No link to bob: ")
                     .hasMessageContaining(closed + ": Connection refused")
-                    .hasMessageContaining(other.address() + " is somebody with another key")
+                    .hasMessageContaining(other.address() + " answered with a different key")
                     .hasMessageContaining("no.such.host.invalid:55000: no such host");
         }
     }

@@ -73,7 +73,7 @@ public final class FetchingAgent {
                     invocation
                             .output()
                             .note(
-                                    "the agent is gone, and its options and limits have ended; going on with this home's settings");
+                                    "the agent has stopped; continuing with the saved settings, without its options and limits");
                 }
                 deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
             } catch (AgentException e) {
@@ -159,7 +159,7 @@ public final class FetchingAgent {
             } catch (InterruptedException e) {
                 // it was over before
             } catch (IOException e) {
-                invocation.output().warn("other commands of this home cannot use this download: " + e.getMessage());
+                invocation.output().warn("other commands cannot reach this download: " + e.getMessage());
             }
         }
 

@@ -52,10 +52,12 @@ public final class OwnAgent {
                 settings,
                 invocation.tracker(),
                 new FileSessionKeeper(new SessionFile(home.sessionFile())),
-                new AgentLog(line -> {
-                    lines.accept(line);
-                    log.bound();
-                }));
+                new AgentLog(
+                        line -> {
+                            lines.accept(line);
+                            log.bound();
+                        },
+                        invocation.output().isForPerson()));
     }
 
     /** The settings that an agent would start with. Fails if any of them is invalid. */

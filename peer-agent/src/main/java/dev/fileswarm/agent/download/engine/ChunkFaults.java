@@ -108,8 +108,8 @@ final class ChunkFaults {
         if (blamed.isEmpty()) {
             failure = new DownloadEnd.Failed(
                     FailureReason.INTEGRITY,
-                    "chunk " + chunk + " stays bad though it came from different peers: what is written here does not"
-                            + " come back unchanged; check this machine's disk and memory");
+                    "chunk " + chunk
+                            + " failed verification although it came from different peers; check this machine's disk and memory");
         }
     }
 

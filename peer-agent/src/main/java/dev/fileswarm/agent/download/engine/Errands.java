@@ -18,8 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** What a download has done on threads of their own because it waits: for the tracker, for a dial, for the disk. */
 final class Errands {
-    static final DownloadEnd INTERNAL =
-            new DownloadEnd.Failed(FailureReason.INTERNAL, "a mistake in the program; see the log");
+    static final DownloadEnd INTERNAL = new DownloadEnd.Failed(FailureReason.INTERNAL, "internal error; see the log");
 
     private static final Logger log = LoggerFactory.getLogger(Errands.class);
 

@@ -84,7 +84,7 @@ public final class HolderFinder implements SourceFinder {
         } catch (TrackerProblemException e) {
             if (e.is(ProblemCode.CONTENT_NOT_FOUND)) return List.of();
             if (e.isPassing()) return withoutTracker(content, e);
-            throw new SourcesUnavailableException("the tracker refuses to say who holds it: " + e.getMessage());
+            throw new SourcesUnavailableException("the tracker refused to list the holders: " + e.getMessage());
         } catch (TrackerException e) {
             return withoutTracker(content, e);
         }

@@ -128,7 +128,7 @@ public final class TreeIndexes {
                 throw new AgentException(
                         ErrorCode.NO_SOURCE,
                         "gave up: the index of " + download.tree().reference() + " has not arrived",
-                        "fileswarm why tells what its download waits for");
+                        "to see what it waits for: fileswarm why");
             }
             job.cancellable(listener)
                     .on(MetadataPhase.event(download.request(), "another download is fetching the index"));

@@ -227,7 +227,7 @@ class BackgroundAgentTest {
                 secondWaits.interrupt();
 
                 assertThat(second.get().err())
-                        .contains("its options and limits have ended", "started the agent of alice in the background");
+                        .contains("without its options and limits", "started the agent of alice in the background");
                 Await.until(() -> Files.exists(agentFile));
             } finally {
                 alice.run("stop");

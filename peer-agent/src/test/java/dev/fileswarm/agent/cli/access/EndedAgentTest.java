@@ -57,7 +57,7 @@ class EndedAgentTest {
 
             var hungUp = fileswarm.run("status");
 
-            assertThat(hungUp.err()).contains("ended before it had answered").contains("give the command again");
+            assertThat(hungUp.err()).contains("exited before it answered").contains("run the command again");
             assertThat(hungUp.status()).isEqualTo(1);
         }
     }
@@ -69,7 +69,7 @@ class EndedAgentTest {
             CommandLineRunner fileswarm = homeWithAgentAt(agent.getLocalPort());
             Thread.ofVirtual().start(() -> hangUp(agent, () -> {}));
 
-            assertThat(fileswarm.run("withdraw", moreThanBuffersHold).err()).contains("ended before it had answered");
+            assertThat(fileswarm.run("withdraw", moreThanBuffersHold).err()).contains("exited before it answered");
         }
     }
 

@@ -195,7 +195,7 @@ class PacketFuzzTest {
                     sender.acked(0, 3, 1);
                 })
                 .isInstanceOf(PacketException.class)
-                .hasMessage("ACK: range: expected packets that were sent, came 1");
+                .hasMessage("ACK: range: expected packets that were sent, got 1");
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class InboxCommand extends Command {
 
     private void show(PeopleService people, NoticeEntry entry) throws AgentException, IOException {
         if (!all && !isForPeople(entry.notice())) return;
-        output().line(NoticeText.of(entry));
+        output().line(NoticeText.of(entry, output()));
         output().event(NoticeText.typeOf(entry.notice()), NoticeText.fieldsOf(entry));
         output().requireWritten();
         people.markRead(List.of(entry.number()));

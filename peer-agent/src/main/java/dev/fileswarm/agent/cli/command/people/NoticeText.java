@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.people;
 
+import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
@@ -20,8 +21,13 @@ public final class NoticeText {
 
     private NoticeText() {}
 
-    static String of(NoticeEntry entry) {
-        return timeOf(entry) + "  " + Printable.of(NoticeLines.of(entry.notice()));
+    static String of(NoticeEntry entry, Output output) {
+        return timeOf(entry) + "  " + lineOf(entry.notice(), output);
+    }
+
+    /** The notice alone, safe to print. */
+    public static String lineOf(Notice notice, Output output) {
+        return Printable.of(output.wording(NoticeLines.onTerminal(notice), NoticeLines.of(notice)));
     }
 
     /** Such as {@code peer-came}. */

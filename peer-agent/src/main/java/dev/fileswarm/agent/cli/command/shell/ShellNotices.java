@@ -4,8 +4,6 @@ import dev.fileswarm.agent.cli.command.people.NoticeText;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
-import dev.fileswarm.agent.service.NoticeLines;
-import dev.fileswarm.agent.text.Printable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -25,7 +23,7 @@ final class ShellNotices {
     void show(NoticeEntry entry) {
         if (isOwnDeed(entry.notice())) return;
         // A second line of a message could look like anybody's.
-        String line = Printable.of(NoticeLines.of(entry.notice()));
+        String line = NoticeText.lineOf(entry.notice(), output);
         boolean isOld = entry.at().isBefore(Instant.now().minus(OLD));
         if (isOld) line = DAY_AND_TIME.format(entry.at().atZone(ZoneId.systemDefault())) + "  " + line;
         if (entry.notice().isTalk()) {
