@@ -56,7 +56,7 @@ class PredecessorsTest {
                 .contains("p1.bin");
         Fileswarm.Result got = shell(bert, "REG alma", "GET p1.bin --into " + into, "UDP_SEND", "list --json");
 
-        assertThat(got.err()).contains("this home belongs to bert");
+        assertThat(got.err()).contains("this home is already registered as bert");
         assertThat(got.err()).contains("UDP_SEND is not needed");
         assertThat(got.out()).contains("\"sha1\":\"");
         assertThat(Files.mismatch(file, into.resolve("p1.bin"))).isEqualTo(-1);
@@ -235,7 +235,7 @@ class PredecessorsTest {
         bert.run("get", "one.txt", "--from", "emil", "--into", into.toString()).expect(0);
 
         Fileswarm.Result left = shell(emil, "dereg alma", "dereg", "list", "register emil", "list");
-        assertThat(left.err()).contains("this home belongs to emil");
+        assertThat(left.err()).contains("this home is registered as emil");
         assertThat(left.out()).contains("emil is offline").contains("signed in as emil");
     }
 

@@ -29,9 +29,13 @@ record Announcement(
 
     /** Prints the banner. Piped output has exactly one join link, so further lines with a link go to standard error then. */
     void print(PrintStream out, PrintStream err, boolean terminal) {
+        List<String> lines = lines(terminal);
+        // Where both streams are merged, the main link still comes first, and the line that signals readiness last.
+        lines.subList(0, lines.size() - 1).forEach(out::println);
+        out.flush();
         if (!terminal) alternatives().forEach(err::println);
         if (!terminal) installing().forEach(err::println);
-        lines(terminal).forEach(out::println);
+        out.println(lines.getLast());
         out.flush();
     }
 
