@@ -147,12 +147,36 @@ class FolderCommandsTest {
         var update = person(ben, "").run("get", name, "--into", into.toString());
 
         assertThat(first.out()).contains("\"reusedBytes\":1048576,\"wireBytes\":");
-        assertThat(dryRun.out()).endsWith(": would download at most 14 B of 1.0 MiB, write 1 file and remove 1\n");
+        assertThat(dryRun.out()).endsWith(": would fetch at most 14 B of 1.0 MiB, write 1 file, remove 1\n");
         assertThat(update.out()).contains("(v2): 1.0 MiB reused, 14 B fetched (");
         assertThat(describe(into.resolve(name))).isEqualTo(describe(source));
         assertThat(ben.run("get", name, "--reuse", into.resolve("typo").toString())
                         .status())
                 .isEqualTo(ExitStatus.NOT_FOUND.code());
+    }
+
+    @Test
+    void the_result_fits_80_columns_in_a_deep_folder() {
+        succeed(anna, "push", source.toString());
+
+        var got = new CommandLineRunner(ben.home().getParent())
+                .onTerminal(80)
+                .run("get", name, "--into", into.resolve("a".repeat(80)).toString());
+
+        assertThat(got.out().replaceAll("\\e\\[[0-9;]*m", "").strip())
+                .startsWith(name + " (v1): 3 files")
+                .hasSizeLessThanOrEqualTo(80);
+    }
+
+    @Test
+    void a_version_that_no_peer_holds_any_more_points_to_versions() throws IOException {
+        succeed(anna, "push", source.toString());
+        Files.writeString(source.resolve(".hidden"), "changed");
+        succeed(anna, "push", source.toString());
+
+        var got = ben.run("get", name + ":v1", "--into", into.toString(), "--give-up-after", "0");
+
+        assertThat(got.err()).contains("versions anna/" + name, "--snapshot");
     }
 
     @Test
@@ -203,7 +227,7 @@ class FolderCommandsTest {
         succeed(anna, "withdraw", source.toString());
 
         assertThat(person(anna, "n\n").run("offer", source.toString()).out())
-                .contains("data.csv  7 B")
+                .contains("offered", "data.csv")
                 .doesNotContain("pushed");
         assertThat(person(anna, "\n").run("offer", source.toString()).out()).startsWith("pushed anna/" + name);
         assertThat(anna.run("withdraw", source.toString()).out().lines()).hasSize(3);

@@ -106,6 +106,7 @@ class TagCommandsTest {
     void rm_asks_on_a_terminal() {
         assertFails(terminal("\n"), "rm NAME", "not-confirmed");
         assertFails(terminal(""), "rm NAME", "not-confirmed");
+        assertFails(terminal(""), "rm NAME:v2", "version-tagged"); // without asking first
         ok(terminal("y\n"), "rm NAME:v1");
         assertThat(versions()).containsExactly("v2 latest");
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DownloadMeter {
     /** Every download waits briefly while it connects to its sources. */
-    private static final Duration NOTE_AFTER = Duration.ofMillis(1_500);
+    private static final Duration NOTE_AFTER = Duration.ofSeconds(3);
 
     /** At the lowest bandwidth limit, one block takes a few seconds. */
     private static final Duration STALLED_AFTER = Duration.ofSeconds(5);

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.HashingEvents;
@@ -109,11 +110,21 @@ final class TreeTarget implements JobTarget {
             partialData().abandon(true);
             job.opened(0); // nothing is left to resume
             throw TreeProblems.of(e, download.tree().reference());
+        } catch (AgentException e) {
+            throw e.is(ErrorCode.NO_SOURCE) ? unavailable(e, download) : e;
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         } catch (FileSystemException e) {
             throw StoreException.of(e, "write", request.target());
         }
+    }
+
+    private static AgentException unavailable(AgentException noSource, TreeDownload download) {
+        return new AgentException(
+                ErrorCode.NO_SOURCE,
+                String.valueOf(noSource.getMessage()),
+                "a publisher keeps serving an older version only if it was pushed with --snapshot; see which are online: fileswarm versions "
+                        + download.tree().artifact());
     }
 
     private static AgentEvent keptEdits(UpdatePlan.Sample edited) {

@@ -21,9 +21,9 @@ class AgentReporterTest {
     private final AgentReporter reporter =
             new AgentReporter(Output.of(surroundings, new GlobalOptions()), () -> nowNanos);
 
-    /** Two seconds later. */
+    /** Three seconds later. */
     private void progress(long bytes, String waitingFor) {
-        nowNanos += TimeUnit.SECONDS.toNanos(2);
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
         reporter.on(new AgentEvent.Progress("waiting-for-sources", bytes, 100, 0, null, List.of(), waitingFor));
     }
 

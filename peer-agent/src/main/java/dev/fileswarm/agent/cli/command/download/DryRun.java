@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.FetchEstimate;
 import dev.fileswarm.agent.service.FetchRequest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -27,14 +28,15 @@ record DryRun(FetchEstimate estimate) implements GetResult {
 
     @Override
     public void print(Output output) {
+        String name = output.wording(Path.of(estimate.file()).getFileName().toString(), estimate.file());
         if (estimate.fetchBytes() == 0 && estimate.filesWritten() == 0 && estimate.filesRemoved() == 0) {
-            output.line(estimate.file() + ": nothing to download");
+            output.line(name + ": nothing to download");
             return;
         }
-        output.line(estimate.file() + ": would download at most "
+        output.line(name + ": would fetch at most "
                 + Sizes.of(Math.min(estimate.fetchBytes(), estimate.size()))
                 + " of " + Sizes.of(estimate.size()) + ", write " + Count.of(estimate.filesWritten(), "file")
-                + (estimate.filesRemoved() == 0 ? "" : " and remove " + estimate.filesRemoved()));
+                + (estimate.filesRemoved() == 0 ? "" : ", remove " + estimate.filesRemoved()));
     }
 
     @Override

@@ -20,10 +20,13 @@ public final class FetchLines {
 
     private FetchLines() {}
 
-    /** Prints the short result on one line, abbreviating the name if necessary. */
-    public static void printSummary(Output output, String name, FetchReport report) {
-        String figures = figures(report);
-        int nameCells = Math.max(MIN_NAME_CELLS, output.columns() - TextWidth.of(figures + VERIFIED));
+    /** Prints the short result on one line. To fit, it drops the folder, then details, and then abbreviates the name. */
+    public static void printSummary(Output output, String path, FetchReport report) {
+        int cells = output.columns() - VERIFIED.length();
+        String full = figures(report, /* isBrief= */ false);
+        String name = TextWidth.of(path + full) <= cells ? path : path.substring(path.lastIndexOf('/') + 1);
+        String figures = TextWidth.of(name + full) <= cells ? full : figures(report, /* isBrief= */ true);
+        int nameCells = Math.max(MIN_NAME_CELLS, cells - TextWidth.of(figures));
         output.line(
                 Style.STRONG.of(TextWidth.abbreviate(name, nameCells)),
                 Style.PLAIN.of(figures),
@@ -32,10 +35,10 @@ public final class FetchLines {
 
     /** Returns the short result as plain text. */
     public static String summary(String name, FetchReport report) {
-        return name + figures(report) + VERIFIED;
+        return name + figures(report, /* isBrief= */ false) + VERIFIED;
     }
 
-    private static String figures(FetchReport report) {
+    private static String figures(FetchReport report, boolean isBrief) {
         TreeReport tree = report.tree();
         String what = tree != null
                 ? Count.of(tree.files(), "file") + ", " + Sizes.of(tree.size())
@@ -45,8 +48,12 @@ public final class FetchLines {
         String version = tree == null
                 ? ""
                 : " (" + tree.reference().substring(tree.reference().lastIndexOf(':') + 1) + ")";
-        if (report.reusedBytes() > 0 && report.bytes() > 0) return version + ": " + savings(report) + ", ";
-        return version + ": " + what + (report.bytes() == 0 ? "" : speed(report)) + sources(report.peers()) + ", ";
+        if (report.reusedBytes() > 0 && report.bytes() > 0) {
+            String brief = Sizes.of(report.reusedBytes()) + " reused, " + Sizes.of(report.wireBytes()) + " on the wire";
+            return version + ": " + (isBrief ? brief : savings(report)) + ", ";
+        }
+        return version + ": " + what + (report.bytes() == 0 ? "" : speed(report))
+                + (isBrief ? "" : sources(report.peers())) + ", ";
     }
 
     static String savings(FetchReport report) {

@@ -9,7 +9,9 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactTag;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -57,12 +59,25 @@ public final class RmCommand extends Command {
                             + ", or name the version by its number");
         }
         String extent = isVersion ? "" : " and all its versions";
-        requireConfirmation("Remove " + parsed + extent + "? This cannot be undone. [y/N] ");
+        List<String> tags = isVersion ? tagsOf(parsed) : List.of();
+        boolean willBeRefused = !tags.isEmpty() && !force;
+        if (!willBeRefused) requireConfirmation("Remove " + parsed + extent + "? This cannot be undone. [y/N] ");
         String removed =
                 FetchingAgent.lookUp(invocation(), agent -> agent.trees().remove(parsed.toString(), force));
+        if (!tags.isEmpty()) {
+            output().note("also removed its tags: " + String.join(", ", tags) + "; to set one again: fileswarm tag REF "
+                    + tags.getFirst());
+        }
         output().done("removed " + removed + extent);
         output().result(Map.of("removed", removed));
         return ExitStatus.OK;
+    }
+
+    private List<String> tagsOf(Reference version) throws IOException, AgentException, InterruptedException {
+        return FetchingAgent.lookUp(invocation(), agent -> agent.trees().tags(version.toString())).stream()
+                .filter(tag -> version.selector().equals(new Reference.Version(tag.version())))
+                .map(ArtifactTag::name)
+                .toList();
     }
 
     private void requireConfirmation(String question) {
