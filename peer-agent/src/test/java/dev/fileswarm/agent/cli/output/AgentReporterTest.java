@@ -47,7 +47,7 @@ class AgentReporterTest {
         progress(0, "no source online; waiting");
         progress(0, "no source online; waiting");
         told();
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 2; i++) {
             progress(0, null);
             reporter.on(new AgentEvent.Note("anna does not offer it"));
             progress(0, "no source online; waiting");

@@ -32,7 +32,10 @@ class ServiceTest {
                 is-enabled*) [ -e enabled ] ;;
                 enable*) touch enabled ;;
                 disable*) rm -f enabled ;;
-                stop*) [ ! -e pid ] || { kill "$(cat pid)" 2>/dev/null; rm pid; } ;;
+                stop*) [ -e pid ] || exit 0
+                    kill "$(cat pid)" 2>/dev/null
+                    while ps -o stat= -p "$(cat pid)" | grep -qv Z; do sleep 0.05; done
+                    rm pid ;;
                 start*) eval "exec $(sed -n 's/^ExecStart=//p' ".config/systemd/user/$2") >log 2>&1 &"; echo $! >pid ;;
             esac""";
 
