@@ -150,7 +150,7 @@ class ShellTest {
         network.restartTracker();
 
         terminals.await("anna", "trying again");
-        terminals.await("anna", "the tracker is back");
+        terminals.await("anna", "reconnected to the tracker");
         terminals.await("anna", "^anna>\\z");
     }
 
