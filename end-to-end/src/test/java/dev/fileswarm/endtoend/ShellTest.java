@@ -91,7 +91,7 @@ class ShellTest {
         terminals.await("ben", "^anna +online");
         terminals.await("ben", "^ben>\\z"); // nothing below it: progress is gone with the download
 
-        terminals.await("anna", "ben fetches film.mkv");
+        terminals.await("anna", "ben is downloading film.mkv");
         assertThat(terminals.lastLine("anna")).isEqualTo("anna> half a line");
         terminals.press("anna", "C-c");
         terminals.await("anna", "Press Ctrl-D to exit");
