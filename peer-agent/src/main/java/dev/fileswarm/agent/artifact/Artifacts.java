@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.artifact;
 
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
@@ -15,6 +16,7 @@ import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
@@ -33,6 +35,8 @@ import java.util.Map;
  */
 public final class Artifacts {
     private final PeerName self;
+    private final TrackerClient tracker;
+    private final OwnerKeys keys;
     private final Publisher publisher;
     private final Remover remover;
     private final Resolver resolver;
@@ -50,10 +54,11 @@ public final class Artifacts {
         VersionHistory history = new VersionHistory(catalogue);
         ArtifactClient client = tracker.artifacts();
         this.self = self;
+        this.tracker = tracker;
+        this.keys = new OwnerKeys(knownPeers, trackerId, self, signer.key());
         this.remover = new Remover(client, self, signer.key(), history);
         this.publisher = new Publisher(client, self, signer, signatures, history, clock);
-        this.resolver =
-                new Resolver(client, signatures, new OwnerKeys(knownPeers, trackerId, self, signer.key()), history);
+        this.resolver = new Resolver(client, signatures, keys, history);
     }
 
     /**
@@ -123,6 +128,38 @@ public final class Artifacts {
         } catch (TrackerException e) {
             if (!e.isPassing()) throw explain(e);
             return new ResolvedVersion(resolver.cached(reference).orElseThrow(() -> explain(e)), true);
+        }
+    }
+
+    /**
+     * Verifies and records a move that the caller has read from the tracker, with the checks of {@link #resolve}. A move
+     * that a concurrent call has overtaken fails as replayed, so the caller should read it again before it reports that.
+     *
+     * @param asked the tag that the move must belong to, with its owner
+     */
+    public ArtifactVersion accept(Reference asked, SignedTag move) throws AgentException, IOException {
+        try {
+            return ArtifactVersion.of(resolver.accept(asked, move));
+        } catch (TrackerException e) {
+            throw explain(e);
+        }
+    }
+
+    /** Pins the key that an owner has registered, and returns it. Fails with {@code key-changed} if another one is pinned. */
+    public PeerKey pinOwner(PeerName owner) throws AgentException, IOException {
+        try {
+            PeerKey key = tracker.peer(owner).key();
+            if (key == null) {
+                throw new AgentException(
+                        AgentException.Kind.NOT_FOUND,
+                        ProblemCode.UNKNOWN_PEER,
+                        owner + " has no key, and so cannot sign versions",
+                        "check the owner's name: fileswarm who");
+            }
+            keys.requirePinned(owner, key);
+            return key;
+        } catch (TrackerException e) {
+            throw explain(e);
         }
     }
 

@@ -36,7 +36,7 @@ final class OwnerKeys {
         throw new AgentException(
                 AgentException.Kind.INTEGRITY,
                 "key-changed",
-                "the artifact is signed with a different key than the one pinned for " + owner,
+                owner + " has a different key than the one that this machine has pinned",
                 "someone else may have taken the name; compare the keys with \"fileswarm fingerprint " + owner + "\"");
     }
 }

@@ -58,6 +58,11 @@ final class Resolver {
         }
     }
 
+    /** Verifies and records a move that the caller has read from the tracker. */
+    SignedVersion accept(Reference asked, SignedTag move) throws AgentException, IOException {
+        return accept(asked, move, known(move.version().owner(), asked.name(), asked.selector()));
+    }
+
     /** The last verified answer for the reference, unless it is known to be removed. Does not ask the tracker. */
     Optional<ArtifactVersion> cached(Reference reference) throws AgentException, IOException {
         List<PeerName> owners =
@@ -109,9 +114,12 @@ final class Resolver {
     private SignedVersion resolveTag(
             PeerName owner, ArtifactName name, Reference.Tag wanted, Optional<VersionHistory.Entry> known)
             throws AgentException, IOException {
-        SignedTag tag = tracker.tag(owner, name, wanted);
-        Reference reference = new Reference(owner, name, wanted);
-        if (!tag.name().equals(wanted.name())) throw wrongAnswer(reference);
+        return accept(new Reference(owner, name, wanted), tracker.tag(owner, name, wanted), known);
+    }
+
+    private SignedVersion accept(Reference reference, SignedTag tag, Optional<VersionHistory.Entry> known)
+            throws AgentException, IOException {
+        if (!reference.selector().equals(new Reference.Tag(tag.name()))) throw wrongAnswer(reference);
         verify(reference, tag.version(), signatures.isValid(tag, tag.version().ownerKey()));
         if (known.isPresent() && known.get().supersedes(tag.counter())) throw replayed(reference, tag, known.get());
         history.record(tag);

@@ -64,9 +64,9 @@ public final class ArtifactClient {
             String signature,
             TagBody tag) {}
 
-    private record TagBody(String name, long counter, String signature) {}
+    private record TagBody(String name, long counter, Map<String, String> attributes, String signature) {}
 
-    private record MoveBody(long number, long counter, String signature) {}
+    private record MoveBody(long number, long counter, Map<String, String> attributes, String signature) {}
 
     ArtifactClient(TrackerClient tracker) {
         this.tracker = tracker;
@@ -141,7 +141,7 @@ public final class ArtifactClient {
                 version.message(),
                 version.attributes(),
                 version.signature(),
-                new TagBody(tag.name(), tag.counter(), tag.signature()));
+                new TagBody(tag.name(), tag.counter(), tag.attributes(), tag.signature()));
         tracker.post(path(version.owner(), version.name()) + "/versions", body, VERSION);
     }
 
@@ -151,7 +151,7 @@ public final class ArtifactClient {
         tracker.send(
                 "PUT",
                 tagPath(version.owner(), version.name(), tag.name()),
-                new MoveBody(version.number(), tag.counter(), tag.signature()));
+                new MoveBody(version.number(), tag.counter(), tag.attributes(), tag.signature()));
     }
 
     public void removeTag(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.model.Reference;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,12 +14,22 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record SignedTag(
         String name, long counter, Map<String, String> attributes, String signature, SignedVersion version) {
+    /** The attribute with the version that the tag had before this move. */
+    public static final String PREVIOUS = "previous";
+
     public SignedTag {
         Required.field("name", name);
         name = new Reference.Tag(name).name();
         Required.field("signature", signature);
         Required.field("version", version);
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
+    }
+
+    /** The version that a rollback moves to, and that is used instead of this move's while its rollout is halted. */
+    public Optional<Reference.Version> previous() {
+        return Optional.ofNullable(attributes.get(PREVIOUS))
+                .filter(number -> number.matches("[1-9][0-9]{0,14}"))
+                .map(number -> new Reference.Version(Long.parseLong(number)));
     }
 
     public SignedTag withSignature(String newSignature) {

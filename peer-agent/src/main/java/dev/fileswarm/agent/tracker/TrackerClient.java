@@ -38,6 +38,7 @@ public final class TrackerClient implements AutoCloseable {
     private final TrackerHttp http;
     private final PeopleClient people = new PeopleClient(this);
     private final ArtifactClient artifacts = new ArtifactClient(this);
+    private final RolloutClient rollouts = new RolloutClient(this);
     private final EventCalls events;
     private final boolean usesProxy;
     private final TrackerClock clock = new TrackerClock(Clock.system());
@@ -113,6 +114,11 @@ public final class TrackerClient implements AutoCloseable {
     /** Artifacts, their versions and their tags. */
     public ArtifactClient artifacts() {
         return artifacts;
+    }
+
+    /** The rollouts of tags, and their subscribers' states. */
+    public RolloutClient rollouts() {
+        return rollouts;
     }
 
     /** What the tracker says about itself; never needs a token. */

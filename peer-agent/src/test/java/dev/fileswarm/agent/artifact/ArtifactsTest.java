@@ -20,6 +20,7 @@ import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.RetryListener;
 import dev.fileswarm.agent.tracker.SignOn;
+import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -403,6 +404,34 @@ class ArtifactsTest {
     }
 
     @Test
+    void aMoveReadElsewhereIsAcceptedOnlyForItsTagAndNotAfterANewerOne() throws Exception {
+        publish(anna, 1);
+        SignedTag first = lastMove();
+        publish(anna, 2);
+        Reference model = reference("anna/model");
+
+        assertFails(Kind.INTEGRITY, "wrong-version", () -> ben.accept(reference("anna/model:stable"), first));
+        assertFails(Kind.INTEGRITY, "wrong-version", () -> ben.accept(reference("ben/model"), first));
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.accept(model, first.withSignature("AAAA")));
+        assertThat(ben.accept(model, lastMove()).number()).isEqualTo(2);
+        assertFails(Kind.INTEGRITY, "tag-replayed", () -> ben.accept(model, first));
+    }
+
+    @Test
+    void anOwnerIsPinnedBeforeItsFirstVersion() throws Exception {
+        assertThat(ben.pinOwner(new PeerName("anna"))).isEqualTo(annasKey.key());
+        assertThat(pinnedByBen()).contains(annasKey.key());
+
+        assertFails(Kind.NOT_FOUND, "unknown-peer", () -> ben.pinOwner(new PeerName("nobody")));
+        knownPeers("anna")
+                .pin(
+                        FakeTracker.TRACKER_ID,
+                        new PeerName("ben"),
+                        TestSigner.fresh().key());
+        assertFails(Kind.INTEGRITY, "key-changed", () -> anna.pinOwner(new PeerName("ben")));
+    }
+
+    @Test
     void aTrackerWithoutArtifactsIsNamedAsTheCause() {
         tracker.intercept(request -> FakeTracker.problem(404, "not-found", "No such path."));
 
@@ -426,6 +455,13 @@ class ArtifactsTest {
             return client.artifacts().latest(words, owner, limit).stream()
                     .map(ArtifactVersion::of)
                     .toList();
+        }
+    }
+
+    private SignedTag lastMove() throws IOException {
+        try (TrackerClient client =
+                new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), ONE_TRY, RetryListener.NONE)) {
+            return client.artifacts().tag(new PeerName("anna"), MODEL.name(), Reference.Tag.LATEST);
         }
     }
 

@@ -1,0 +1,65 @@
+package dev.fileswarm.agent.tracker;
+
+import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last move of a tag and how far its subscribers are, as the tracker reports it. Nothing in it is signed.
+ *
+ * @param counter the move's counter, which identifies the rollout
+ * @param previous the version that a rollback moves the tag to; null for none
+ * @param phase {@code staging}, {@code canary}, {@code released} or {@code halted}
+ * @param attempt the number of retries
+ * @param completeCopies online peers that hold the whole version
+ * @param pending subscribers that were online at the start and are not live
+ * @param status {@code running}, {@code complete} or {@code failed}
+ */
+@NullMarked
+public record Rollout(
+        PeerName owner,
+        ArtifactName name,
+        String tag,
+        long counter,
+        long version,
+        @Nullable Long previous,
+        @Nullable String canary,
+        boolean together,
+        String phase,
+        int attempt,
+        Instant startedAt,
+        long size,
+        int completeCopies,
+        int subscribers,
+        Counts counts,
+        int pending,
+        String status) {
+    /** The number of subscribers in each state. */
+    public record Counts(int offline, int waiting, int downloading, int staged, int live, int failed) {}
+
+    public Rollout {
+        Required.field("owner", owner);
+        Required.field("name", name);
+        Required.field("tag", tag);
+        tag = new Reference.Tag(tag).name();
+        Required.field("phase", phase);
+        Required.field("counts", counts);
+        Required.field("status", status);
+    }
+
+    public boolean halted() {
+        return phase.equals("halted");
+    }
+
+    public boolean released() {
+        return phase.equals("released");
+    }
+
+    /** The tag, with its artifact and owner. */
+    public Reference reference() {
+        return new Reference(owner, name, new Reference.Tag(tag));
+    }
+}

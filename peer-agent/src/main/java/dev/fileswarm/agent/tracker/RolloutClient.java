@@ -1,0 +1,53 @@
+package dev.fileswarm.agent.tracker;
+
+import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+
+/** Reads and retries rollouts at the tracker. Thread-safe. Calls block. */
+@NullMarked
+public final class RolloutClient {
+    private static final JavaType ROLLOUT = Json.type(Rollout.class);
+    private static final JavaType ROLLOUTS = Json.type(Page.class, Rollout.class);
+    private static final JavaType SUBSCRIBERS = Json.type(Page.class, Subscriber.class);
+
+    private final TrackerClient tracker;
+
+    RolloutClient(TrackerClient tracker) {
+        this.tracker = tracker;
+    }
+
+    /** Lists rollouts. A filter that is null matches everything; without filters, those that have subscribers are listed. */
+    public Page<Rollout> list(@Nullable PeerName owner, @Nullable ArtifactName name, @Nullable String after, int limit)
+            throws TrackerException {
+        Query query = new Query("/rollouts").with("owner", owner).with("name", name);
+        return tracker.get(query.with("after", after).with("limit", limit), ROLLOUTS);
+    }
+
+    public Rollout rollout(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
+        return tracker.get(new Query(path(owner, name, tag)), ROLLOUT);
+    }
+
+    /** Lists all subscribers of a tag, by name. */
+    public List<Subscriber> subscribers(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
+        return Page.all(after -> tracker.get(
+                new Query(path(owner, name, tag) + "/subscribers")
+                        .with("after", after)
+                        .with("limit", Page.MAX_LIMIT),
+                SUBSCRIBERS));
+    }
+
+    /** Makes failed subscribers try again, and resumes a halted rollout. */
+    public Rollout retry(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
+        return tracker.post(path(owner, name, tag) + "/retry", Map.of(), ROLLOUT);
+    }
+
+    private static String path(PeerName owner, ArtifactName name, Reference.Tag tag) {
+        return "/rollouts/" + Query.segment(owner) + "/" + Query.segment(name) + "/" + Query.segment(tag);
+    }
+}

@@ -1,0 +1,35 @@
+package dev.fileswarm.agent.tracker;
+
+import dev.fileswarm.agent.model.PeerName;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One subscriber's state in a rollout, as the subscriber reported it.
+ *
+ * @param state {@code offline}, {@code waiting}, {@code downloading}, {@code staged}, {@code live} or {@code failed}
+ * @param required whether the subscriber was online when the rollout started
+ * @param liveVersion the version that the subscriber runs; null for none
+ * @param bytesReceived the part of the version that came over the network
+ * @param reason why the subscriber waits or has failed; untrusted text that may have several lines
+ */
+@NullMarked
+public record Subscriber(
+        PeerName peer,
+        String state,
+        boolean online,
+        boolean required,
+        boolean canary,
+        @Nullable Long liveVersion,
+        @Nullable Long bytesDone,
+        @Nullable Long bytesTotal,
+        @Nullable Long bytesPerSecond,
+        @Nullable Long bytesReceived,
+        @Nullable String reason,
+        @Nullable Instant updatedAt) {
+    public Subscriber {
+        Required.field("peer", peer);
+        Required.field("state", state);
+    }
+}
