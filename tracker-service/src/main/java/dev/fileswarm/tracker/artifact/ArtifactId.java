@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** An owner and a valid artifact name. Agents apply the same rule to names (docs/artifact-vectors.json). */
-record ArtifactId(PeerName owner, String name) {
+public record ArtifactId(PeerName owner, String name) {
     static final String NAME_RULE =
             "must have 1 to 255 bytes in Unicode form NFC, contain none of / : \\ * ? % ; and no"
                     + " control characters, not start with a dot, and not start or end with a space";
@@ -19,11 +19,11 @@ record ArtifactId(PeerName owner, String name) {
     /** Sorts below every character of a name, so that sorting by the key sorts by its parts. */
     private static final String SEPARATOR = "\u0001";
 
-    ArtifactId {
+    public ArtifactId {
         requireValidName(name);
     }
 
-    static void requireValidName(String name) {
+    public static void requireValidName(String name) {
         if (FileName.problem(name).isPresent()
                 || RESERVED.matcher(name).find()
                 || !Normalizer.isNormalized(name, Normalizer.Form.NFC)) {

@@ -123,6 +123,11 @@ class ArtifactQueries {
         return view(owner, name, version, blocks.sightOf(reader));
     }
 
+    Optional<TagView> view(CurrentTag tag, Sight sight) {
+        return views(new Owned(tag.artifact(), tag.owner()), List.of(tag.move()), sight).stream()
+                .findFirst();
+    }
+
     private Owned existing(ArtifactId id) {
         return Owned.of(artifacts.get(id), peers.find(id.owner()).orElse(null))
                 .orElseThrow(() -> NotFound.artifact(id));

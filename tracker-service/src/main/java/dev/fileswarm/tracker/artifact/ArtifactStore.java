@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
@@ -23,6 +24,7 @@ class ArtifactStore implements StoreIndexes {
     static final String ARTIFACTS = "artifacts";
 
     private final MongoOperations mongo;
+    private final ApplicationEventPublisher events;
 
     /**
      * Selects artifacts. A field that is null matches everything.
@@ -34,8 +36,9 @@ class ArtifactStore implements StoreIndexes {
             @Nullable String name,
             @Nullable PeerName owner) {}
 
-    ArtifactStore(MongoOperations mongo) {
+    ArtifactStore(MongoOperations mongo, ApplicationEventPublisher events) {
         this.mongo = mongo;
+        this.events = events;
     }
 
     @Override
@@ -71,6 +74,14 @@ class ArtifactStore implements StoreIndexes {
         return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), ArtifactDocument.class);
     }
 
+    /** The artifacts, tombstones included, that have one of the values in an indexed field. */
+    List<ArtifactDocument> withAny(String field, Stream<String> values) {
+        List<String> wanted = values.distinct().toList();
+        return wanted.isEmpty()
+                ? List.of()
+                : mongo.find(Query.query(where(field).in(wanted)), ArtifactDocument.class);
+    }
+
     long countOf(String member) {
         return mongo.count(Query.query(where("member").is(member)), ArtifactDocument.class);
     }
@@ -97,6 +108,16 @@ class ArtifactStore implements StoreIndexes {
 
     /** Stores a new state. Returns false if the artifact has changed since it was read. */
     boolean replace(ArtifactDocument read, ArtifactDocument changed) {
+        if (!compareAndSet(read, changed)) return false;
+        Stream.concat(read.tags().stream(), changed.tags().stream())
+                .map(TagMove::name)
+                .distinct()
+                .filter(tag -> !read.tag(tag).equals(changed.tag(tag)))
+                .forEach(tag -> events.publishEvent(new TagChanged(new TagId(read.artifactId(), tag))));
+        return true;
+    }
+
+    private boolean compareAndSet(ArtifactDocument read, ArtifactDocument changed) {
         ArtifactDocument next = changed.withNextRevision();
         if (read.lastNumber() == 0
                 && BulkInsert.missingEntities(mongo, ARTIFACTS, List.of(next)).isEmpty()) return true;

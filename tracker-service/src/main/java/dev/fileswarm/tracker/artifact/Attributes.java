@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The bounds of a signed record's optional fields. The tracker stores them without knowing their meaning. */
+/** The bounds of a signed record's optional fields. {@link Strategy} adds the rules for those of a tag move. */
 final class Attributes {
     static final String RULE = "at most 8 entries, each with a key of 1 to 32 characters from a-z, 0-9 and '-' that"
             + " starts with a letter, and a value of at most 256 characters without control characters";

@@ -24,6 +24,6 @@ record MoveTagRequest(
 
     TagMove toMove(String tag) {
         TagMove.requireValidName(tag);
-        return new TagMove(tag, number, counter, Attributes.requireValid("attributes", attributes), signature);
+        return new TagMove(tag, number, counter, Strategy.requireValid("attributes", attributes), signature);
     }
 }

@@ -80,7 +80,7 @@ record PublishRequest(
                 tag.name(),
                 number,
                 tag.counter(),
-                Attributes.requireValid("tag.attributes", tag.attributes()),
+                Strategy.requireValid("tag.attributes", tag.attributes()),
                 tag.signature());
         return new VersionDocument(
                 id.versionKey(number),

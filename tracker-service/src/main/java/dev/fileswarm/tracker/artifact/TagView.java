@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
 
 @Schema(name = "Tag", description = "The last move of a tag.")
-record TagView(
+public record TagView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, example = TagMove.LATEST)
         String name,
 

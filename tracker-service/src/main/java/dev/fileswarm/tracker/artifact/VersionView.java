@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 
 @Schema(name = "Version", description = "The signature covers every field except ownerKey and completeCopies.")
-record VersionView(
+public record VersionView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED, example = "ann")
         String owner,
 

@@ -64,6 +64,21 @@ class TagsTest {
     }
 
     @Test
+    void a_malformed_strategy_is_refused() {
+        Map<String, List<String>> malformed = Map.of(
+                "canary", List.of("", "0", "0%", "101%", "-1", "1.5", "01", "all", "9999999999"),
+                "together", List.of("false", "yes"),
+                "previous", List.of("0", "v1"));
+
+        malformed.forEach((key, values) ->
+                values.forEach(value -> put(ann.api(), "stable", first.moveRequest("stable", 3, Map.of(key, value)))
+                        .isProblem(400, "validation-failed")
+                        .names("attributes." + key)));
+
+        assertThat(tags()).containsExactly("latest=2");
+    }
+
+    @Test
     void an_earlier_request_neither_moves_a_tag_back_nor_restores_it() {
         first.moveTag("stable", 3).is(200);
         second.moveTag("stable", 4).is(200);

@@ -1,0 +1,43 @@
+package dev.fileswarm.tracker.artifact;
+
+import dev.fileswarm.tracker.peer.PeerInfo;
+
+/** The last move of a tag, as it was read from the store. {@link TagLookup#view} adds its version. */
+public final class CurrentTag {
+    private final TagId id;
+    private final PeerInfo owner;
+    private final ArtifactDocument artifact;
+    private final TagMove move;
+
+    CurrentTag(PeerInfo owner, ArtifactDocument artifact, TagMove move) {
+        this.id = TagId.of(owner.name(), artifact.name(), move.name());
+        this.owner = owner;
+        this.artifact = artifact;
+        this.move = move;
+    }
+
+    /** The id, with the owner's name as it was registered. */
+    public TagId id() {
+        return id;
+    }
+
+    public long counter() {
+        return move.counter();
+    }
+
+    public Strategy strategy() {
+        return Strategy.of(move.attributes());
+    }
+
+    PeerInfo owner() {
+        return owner;
+    }
+
+    ArtifactDocument artifact() {
+        return artifact;
+    }
+
+    TagMove move() {
+        return move;
+    }
+}

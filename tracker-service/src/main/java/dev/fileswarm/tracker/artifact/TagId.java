@@ -1,0 +1,29 @@
+package dev.fileswarm.tracker.artifact;
+
+import dev.fileswarm.tracker.shared.PeerName;
+
+/** An artifact and a valid tag name. The tag need not exist. */
+public record TagId(ArtifactId artifact, String name) {
+    public TagId {
+        requireValidName(name);
+    }
+
+    public static TagId of(PeerName owner, String artifactName, String tag) {
+        return new TagId(new ArtifactId(owner, artifactName), tag);
+    }
+
+    /** The inverse of {@link #key}. */
+    public static TagId parse(String key) {
+        String[] parts = key.split("[/:]", 3);
+        return of(PeerName.of(parts[0]), parts[1], parts[2]);
+    }
+
+    public static void requireValidName(String name) {
+        TagMove.requireValidName(name);
+    }
+
+    /** {@code owner/name:tag}, with the owner in lower case. */
+    public String key() {
+        return artifact.owner().key() + "/" + artifact.name() + ":" + name;
+    }
+}

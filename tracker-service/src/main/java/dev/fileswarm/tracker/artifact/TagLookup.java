@@ -1,0 +1,70 @@
+package dev.fileswarm.tracker.artifact;
+
+import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.problem.ProblemException;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Service;
+
+/** Reads tags for other packages. Lists are in no particular order. */
+@Service
+public class TagLookup {
+    private final ArtifactStore artifacts;
+    private final ArtifactQueries queries;
+    private final Peers peers;
+
+    TagLookup(ArtifactStore artifacts, ArtifactQueries queries, Peers peers) {
+        this.artifacts = artifacts;
+        this.queries = queries;
+        this.peers = peers;
+    }
+
+    public Optional<CurrentTag> find(TagId id) {
+        return ofArtifacts(List.of(id.artifact())).stream()
+                .filter(tag -> tag.id().equals(id))
+                .findFirst();
+    }
+
+    public List<CurrentTag> ofArtifacts(Collection<ArtifactId> ids) {
+        return tagsOf(artifacts.withAny("id", ids.stream().map(ArtifactId::key)));
+    }
+
+    public List<CurrentTag> ofOwners(Collection<PeerName> owners) {
+        return tagsOf(artifacts.withAny("owner", owners.stream().map(PeerName::key)));
+    }
+
+    /** The tags of every owner's artifact with this name. */
+    public List<CurrentTag> ofName(String artifactName) {
+        return tagsOf(artifacts.withAny("name", Stream.of(artifactName)));
+    }
+
+    /** The tag with its signed version; empty if the version has been removed since. */
+    public Optional<TagView> view(CurrentTag tag, Sight sight) {
+        return queries.view(tag, sight);
+    }
+
+    /** The problem to answer for a missing tag. It says whether the artifact is missing too. */
+    public ProblemException notFound(TagId id) {
+        ArtifactDocument artifact = artifacts.get(id.artifact());
+        return peers.find(id.artifact().owner()).filter(artifact::belongsTo).isPresent()
+                ? NotFound.tag(artifact, id.name())
+                : NotFound.artifact(id.artifact());
+    }
+
+    private List<CurrentTag> tagsOf(List<ArtifactDocument> found) {
+        Map<PeerName, PeerInfo> owners = peers.findAll(
+                found.stream().map(artifact -> PeerName.of(artifact.owner())).collect(Collectors.toSet()));
+        return found.stream()
+                .flatMap(artifact -> Stream.ofNullable(owners.get(PeerName.of(artifact.owner())))
+                        .filter(artifact::belongsTo)
+                        .flatMap(owner -> artifact.tags().stream().map(move -> new CurrentTag(owner, artifact, move))))
+                .toList();
+    }
+}
