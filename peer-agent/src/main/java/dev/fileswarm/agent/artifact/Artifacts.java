@@ -67,7 +67,7 @@ public final class Artifacts {
      *
      * @param size the sum of the file sizes in bytes
      * @param message empty for none
-     * @param attributes optional signed fields; a version that already exists keeps its own
+     * @param attributes optional signed fields; an existing version is reused only if it has them, the cut list aside
      */
     public synchronized PublishedVersion publish(
             PushTarget target,

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
@@ -116,9 +117,17 @@ final class Publisher {
         tags.forEach(move -> candidates.add(move.version()));
         return candidates.stream()
                 .filter(version -> version.tree().equals(draft.tree())
+                        && hasAttributesOf(draft, version)
                         && isOwn(version, draft.name())
                         && signatures.isValid(version, signer.key()))
                 .findFirst();
+    }
+
+    /** The cut list is only a hint for updates, so it does not tell versions apart. */
+    private static boolean hasAttributesOf(Draft draft, SignedVersion version) {
+        return draft.attributes().entrySet().stream()
+                .filter(attribute -> !attribute.getKey().equals(TreeRequest.CUTS_ATTRIBUTE))
+                .allMatch(version.attributes().entrySet()::contains);
     }
 
     /** The artifact's tags, with their signatures unchecked. */

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.tree.scan.LinkPolicy;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -12,6 +13,8 @@ import org.jspecify.annotations.NullMarked;
  * @param exclude gitignore-style patterns of the paths to leave out
  * @param snapshot whether to serve a copy in the home instead of the path itself
  * @param rehash whether to read files even though they look unchanged
+ * @param attributes signed with the version; an existing version is reused only if it has them all
+ * @param move whether the folder itself becomes the snapshot, which saves a copy
  */
 @NullMarked
 public record PushRequest(
@@ -21,11 +24,27 @@ public record PushRequest(
         List<String> exclude,
         LinkPolicy links,
         boolean snapshot,
-        boolean rehash) {
+        boolean rehash,
+        Map<String, String> attributes,
+        boolean move) {
     public PushRequest {
         if (path == null || name == null || message == null || links == null) {
             throw new IllegalArgumentException("a path, a name, a message and a link policy are needed");
         }
         exclude = exclude == null ? List.of() : List.copyOf(exclude);
+        attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
+        if (move && !snapshot) throw new IllegalArgumentException("only a snapshot can be moved");
+    }
+
+    /** A push without attributes that leaves the path where it is. */
+    public PushRequest(
+            String path,
+            String name,
+            String message,
+            List<String> exclude,
+            LinkPolicy links,
+            boolean snapshot,
+            boolean rehash) {
+        this(path, name, message, exclude, links, snapshot, rehash, Map.of(), /* move= */ false);
     }
 }

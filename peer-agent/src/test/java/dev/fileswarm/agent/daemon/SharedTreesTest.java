@@ -278,6 +278,22 @@ class SharedTreesTest {
     }
 
     @Test
+    void a_moved_folder_becomes_the_snapshot_and_other_attributes_make_another_version() throws Exception {
+        Map<String, String> original = describe(source);
+        agents.push(source, "model");
+        Map<String, String> attributes = Map.of("commit", "abc");
+
+        PushReport moved = agents.push(new PushRequest(
+                source.toString(), "model", "", List.of(), LinkPolicy.INSIDE_ONLY, true, false, attributes, true));
+        agents.agent("ben").fetch(request(moved.version(), target), NOBODY);
+
+        assertThat(moved.version().number()).isEqualTo(2);
+        assertThat(moved.version().attributes()).containsAllEntriesOf(attributes);
+        assertThat(source).doesNotExist();
+        assertThat(describe(target)).isEqualTo(original);
+    }
+
+    @Test
     void a_pushed_tree_keeps_the_agent_that_was_started_for_it() throws Exception {
         assertThat(agents.agent("anna").isLeftWithMore()).isFalse();
 

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,13 +18,25 @@ public final class StoredTrees {
 
     /** Returns every copy whose record can be read. */
     public static List<TreeCopy> list(Path storeFolder) throws IOException {
+        return recorded(storeFolder).stream().flatMap(StoredTrees::load).toList();
+    }
+
+    /** Returns the folders of an artifact's snapshots, by version number. */
+    public static NavigableMap<Long, Path> snapshots(Path storeFolder, String artifact) throws IOException {
+        NavigableMap<Long, Path> snapshots = new TreeMap<>();
+        for (CopyFolder folder : recorded(storeFolder)) {
+            load(folder)
+                    .filter(copy -> copy.artifact().equals(artifact) && Files.isDirectory(folder.snapshot()))
+                    .forEach(copy -> snapshots.put(copy.version(), folder.snapshot()));
+        }
+        return snapshots;
+    }
+
+    private static List<CopyFolder> recorded(Path storeFolder) throws IOException {
         Path folder = storeFolder.resolve(TreeLibrary.FOLDER_NAME);
         if (!Files.isDirectory(folder)) return List.of();
         try (Stream<Path> children = Files.list(folder)) {
-            return children.map(CopyFolder::new)
-                    .filter(CopyFolder::hasRecord)
-                    .flatMap(StoredTrees::load)
-                    .toList();
+            return children.map(CopyFolder::new).filter(CopyFolder::hasRecord).toList();
         }
     }
 

@@ -36,6 +36,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +80,10 @@ public final class TreePublisher {
                     BlockHashFile.openReadOnly(folder.metadata().blockHashes())) {
                 folder.writeManifest(blockHashes.manifest(scan.body()));
             }
-            if (request.snapshot()) takeSnapshot(source, folder);
+            boolean isMoved = request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
+            if (request.snapshot() && !isMoved) takeSnapshot(source, folder);
+            Map<String, String> attributes = new HashMap<>(request.attributes());
+            if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
             ScanSummary summary = scan.summary();
             PublishedVersion published = artifacts.publish(
                     target,
@@ -87,7 +92,9 @@ public final class TreePublisher {
                     summary.totalFileBytes(),
                     summary.fileCount(),
                     request.message(),
-                    cuts == null ? Map.of() : Map.of(TreeRequest.CUTS_ATTRIBUTE, cuts.toString()));
+                    attributes);
+            // Moved only now, because a failed push deletes its snapshot.
+            if (isMoved) moveToSnapshot(source, folder);
             trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
             isAdded = true;
             Path servedFrom = request.snapshot() ? folder.snapshot() : source;
@@ -146,6 +153,17 @@ public final class TreePublisher {
                     "name another file or folder");
         }
         return source;
+    }
+
+    /** Renames a folder into the home. The files in it keep their identities. */
+    private static void moveToSnapshot(Path source, CopyFolder folder) throws IOException, InterruptedException {
+        try (TreeIndex index = TreeIndex.open(folder.metadata().index())) {
+            DiskSync.sync(source, index, PathFilter.ALL);
+            Files.copy(folder.metadata().identities(), folder.snapshotIdentities());
+            Files.move(source, folder.snapshot(), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw StoreException.of(e, "move the snapshot to", folder.path());
+        }
     }
 
     /** Copies the source into the home. */
