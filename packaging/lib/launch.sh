@@ -75,7 +75,7 @@ agent_role() {
         case $argument in
             peer | seed) role=daemon && break ;;
             get | pull | push) is_agent_running "$@" || role=transfer ;;
-            id | verify | demo) role=transfer ;;
+            id | verify | import | demo) role=transfer ;;
         esac
     done
     echo "$role"

@@ -146,6 +146,7 @@ class ArchitectureTest {
                             "model",
                             "time")),
             Map.entry("artifact", Set.of("service", "store", "tracker", "transfer", "model", "time")),
+            Map.entry("hub", Set.of("tree.share", "tree.scan", "tree", "service", "store", "tracker", "model")),
             Map.entry("localapi", Set.of("service", "daemon", "store")),
             Map.entry("page", Set.of("localapi", "service", "time")),
             Map.entry("shell", Set.of()),
@@ -209,6 +210,7 @@ class ArchitectureTest {
             topic("download", "tree", "shell", "download.job", "store", "transfer"),
             topic("search", "tree", "shell", "people"),
             topic("people", "shell"),
+            topic("hub", "hub", "tree"),
             topic("help"),
             topic("service"),
             topic("shell", "cli.command.download", "cli.command.people", "shell", "store"));
@@ -254,10 +256,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheTrackerClientKnowsOkHttp() {
+    void onlyTheClientsOfTrackerAndHubKnowOkHttp() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(ROOT + ".tracker..")
+                .resideOutsideOfPackages(ROOT + ".tracker..", ROOT + ".hub..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("okhttp3..", "okio.."))
                 .check(CLASSES);

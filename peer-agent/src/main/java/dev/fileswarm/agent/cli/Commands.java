@@ -29,6 +29,7 @@ import dev.fileswarm.agent.cli.command.help.CompletionCommand;
 import dev.fileswarm.agent.cli.command.help.HelpCommand;
 import dev.fileswarm.agent.cli.command.help.LauncherWord;
 import dev.fileswarm.agent.cli.command.help.VersionCommand;
+import dev.fileswarm.agent.cli.command.hub.ImportCommand;
 import dev.fileswarm.agent.cli.command.people.BlockCommand;
 import dev.fileswarm.agent.cli.command.people.BlocksCommand;
 import dev.fileswarm.agent.cli.command.people.BroadcastCommand;
@@ -87,6 +88,7 @@ final class Commands {
             GetCommand.class,
             HelpCommand.class,
             IdCommand.class,
+            ImportCommand.class,
             InboxCommand.class,
             JoinCommand.class,
             LimitCommand.class,

@@ -37,6 +37,12 @@ public enum ErrorCode {
     BROKEN_LINK("broken-link", Kind.FAILED),
     TREE_TOO_LARGE("tree-too-large", Kind.FAILED),
 
+    BAD_HUB_SETTING("bad-hub-setting", Kind.USAGE),
+    HUB_NOT_FOUND("hub-not-found", Kind.NOT_FOUND),
+    HUB_DENIED("hub-denied", Kind.NOT_ALLOWED),
+    HUB_UNAVAILABLE("hub-unavailable", Kind.FAILED),
+    HUB_INVALID_ANSWER("hub-invalid-answer", Kind.FAILED),
+
     FILE_NOT_FOUND("file-not-found", Kind.NOT_FOUND),
     FILE_UNREADABLE("file-unreadable", Kind.FAILED),
     FILE_CHANGED("file-changed", Kind.FAILED),

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.hub.StandInHub;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.transfer.Await;
 import dev.fileswarm.agent.tree.TestTree;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,10 @@ class JsonPageTest {
             check(anna, "tag", "model:beta", "latest");
             check(anna, "untag", "model:beta");
             check(anna, "rm", "model:v1");
+            try (StandInHub hub = new StandInHub()) {
+                hub.commit("org/model", "main", Map.of("config.json", "{}"));
+                check(anna.with("HF_ENDPOINT", hub.url()), "import", "hf://org/model");
+            }
             check(ben, "downloads");
             check(ben, "why", "a.bin");
             Thread other = Thread.ofVirtual().start(() -> ben.run("peer", "ben", "--json"));

@@ -100,6 +100,11 @@ public record Home(Path folder, Path shared) {
         return folder.resolve("store");
     }
 
+    /** Holds the unfinished downloads of {@code import}. */
+    public Path importsFolder() {
+        return folder.resolve("imports");
+    }
+
     /** Where the running agent's local API is. */
     public Path agentFile() {
         return folder.resolve(LocalApiAddress.FILE_NAME);

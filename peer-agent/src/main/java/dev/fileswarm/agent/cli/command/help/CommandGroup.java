@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 enum CommandGroup {
     GET_STARTED("Get started", "tracker join register demo shell page doctor"),
-    SHARE("Share", "offer push tag untag rm shares withdraw seed setdir id"),
+    SHARE("Share", "offer push import tag untag rm shares withdraw seed setdir id"),
     FIND("Find", "list search ls versions diff search-file search-chunk"),
     DOWNLOAD("Download", "get downloads why pause resume cancel verify"),
     PEOPLE("People", "who message broadcast inbox private block unblock blocks fingerprint"),

@@ -1,0 +1,13 @@
+package dev.fileswarm.agent.hub;
+
+import dev.fileswarm.agent.service.ArtifactVersion;
+
+/**
+ * The result of an import.
+ *
+ * @param created false if the version existed already
+ * @param omittedFiles how many files of the commit the version lacks
+ * @param receivedBytes what came from the hub in this run
+ */
+public record ImportReport(
+        ArtifactVersion version, boolean created, String commit, int files, int omittedFiles, long receivedBytes) {}
