@@ -31,6 +31,9 @@ tags:
   name: swarm
 - description: Named folders with signed versions.
   name: artifacts
+- description: "Subscriptions to tags, and how far the subscribers have followed each\
+    \ tag's last move."
+  name: rollouts
 - description: Live notifications.
   name: events
 - description: Direct messages and broadcasts. A message is stored until its recipient
@@ -2165,6 +2168,145 @@ paths:
       summary: Get a version by its number
       tags:
       - artifacts
+  /api/v1/assignments:
+    get:
+      description: "One for each existing tag that your subscriptions cover, by owner,\
+        \ name and tag."
+      operationId: listAssignments
+      parameters:
+      - description: The 'next' of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageAssignment"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: List your assignments
+      tags:
+      - rollouts
   /api/v1/bans:
     get:
       description: "Available to every signed-in peer. Credentials cannot be revoked,\
@@ -3818,6 +3960,8 @@ paths:
         | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, batched for up to 250 ms |
         | `message` | a Message, which stays in your inbox until you acknowledge it |
         | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
+        | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
+        | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
         | `resync` | `{reason}`: events were missed; reload the resources |
         | `cursor` | `{}`: only advances the event id |
         | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced` or `signed-out`; the stream ends |
@@ -3840,6 +3984,22 @@ paths:
             - files
             - messages
             - introductions
+            - rollouts
+      - description: "An artifact, as OWNER/NAME, for which to send `rollout` events.\
+          \ Repeat it for up to 100."
+        in: query
+        name: watch
+        required: false
+        schema:
+          type: array
+          items:
+            type: string
+            not:
+              type: string
+              pattern: "/[.\\p{Z}]|\\p{Z}$"
+            pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}/[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\\
+              x9F\\u2028-\\u202E\\u2066-\\u2069]{1,255}$"
+          maxItems: 100
       - description: The id of the last event received.
         in: header
         name: Last-Event-ID
@@ -6235,6 +6395,657 @@ paths:
       summary: Renew your lease
       tags:
       - peers
+  /api/v1/rollouts:
+    get:
+      description: "By owner, name and tag. Without an owner or a name, only those\
+        \ that have subscribers. A short page need not be the last: follow 'next'\
+        \ until it is null."
+      operationId: listRollouts
+      parameters:
+      - example: ann
+        in: query
+        name: owner
+        required: false
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - description: An artifact's whole name. Case matters.
+        example: hello
+        in: query
+        name: name
+        required: false
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - in: query
+        name: status
+        required: false
+        schema:
+          type: string
+          pattern: ^(running|complete|failed)$
+      - description: The 'next' of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageRollout"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
+      summary: List rollouts
+      tags:
+      - rollouts
+  /api/v1/rollouts/{owner}/{name}/{tag}:
+    get:
+      description: "Every tag has one, even without subscribers."
+      operationId: getRollout
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - example: latest
+        in: path
+        name: tag
+        required: true
+        schema:
+          type: string
+          not:
+            type: string
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rollout"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                tag-not-found:
+                  $ref: "#/components/examples/tag-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`artifact-not-found`: Artifact not found. `tag-not-found`:\
+            \ Tag not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
+      summary: Get a tag's rollout
+      tags:
+      - rollouts
+  /api/v1/rollouts/{owner}/{name}/{tag}/retry:
+    post:
+      description: "For the owner, writers and operators. Starts the next attempt:\
+        \ failed subscribers try again, and a halted rollout returns to the phase\
+        \ in which it halted."
+      operationId: retryRollout
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - example: latest
+        in: path
+        name: tag
+        required: true
+        schema:
+          type: string
+          not:
+            type: string
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rollout"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                tag-not-found:
+                  $ref: "#/components/examples/tag-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`artifact-not-found`: Artifact not found. `tag-not-found`:\
+            \ Tag not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Retry a rollout
+      tags:
+      - rollouts
+  /api/v1/rollouts/{owner}/{name}/{tag}/subscribers:
+    get:
+      description: By name.
+      operationId: listRolloutSubscribers
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - example: latest
+        in: path
+        name: tag
+        required: true
+        schema:
+          type: string
+          not:
+            type: string
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+      - in: query
+        name: state
+        required: false
+        schema:
+          type: string
+          pattern: ^(offline|waiting|downloading|staged|live|failed)$
+      - description: The 'next' of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageSubscriber"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                tag-not-found:
+                  $ref: "#/components/examples/tag-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`artifact-not-found`: Artifact not found. `tag-not-found`:\
+            \ Tag not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
+      summary: List a rollout's subscribers
+      tags:
+      - rollouts
   /api/v1/sessions:
     post:
       description: "Takes a signed challenge for the purpose `sign-in`. Returns a\
@@ -6504,6 +7315,487 @@ paths:
       summary: Sign out
       tags:
       - sessions
+  /api/v1/subscriber-reports:
+    post:
+      description: "Each item replaces your last report about its tag. Items about\
+        \ tags that do not exist, or that you do not subscribe to, are ignored. Send\
+        \ one request at a time."
+      operationId: reportStates
+      requestBody:
+        content:
+          application/json:
+            examples:
+              live:
+                summary: Version 2 is live
+                value:
+                  items:
+                  - attempt: 0
+                    counter: 2
+                    liveVersion: 2
+                    name: hello
+                    owner: ann
+                    state: live
+                    tag: latest
+            schema:
+              $ref: "#/components/schemas/ReportsRequest"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Report your state in rollouts
+      tags:
+      - rollouts
+  /api/v1/subscriptions:
+    get:
+      description: "By peer. A short page need not be the last: follow 'next' until\
+        \ it is null."
+      operationId: listSubscriptions
+      parameters:
+      - description: The subscriber.
+        in: query
+        name: peer
+        required: false
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: ann
+        in: query
+        name: owner
+        required: false
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - description: An artifact's name. Subscriptions to all of an owner's artifacts
+          match too.
+        example: hello
+        in: query
+        name: name
+        required: false
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - description: The 'next' of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageSubscription"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
+      summary: List subscriptions
+      tags:
+      - rollouts
+    put:
+      description: Replaces the whole set. Neither the owner nor the artifact needs
+        to exist yet.
+      operationId: replaceSubscriptions
+      requestBody:
+        content:
+          application/json:
+            examples:
+              all:
+                summary: All of ann's artifacts
+                value:
+                  items:
+                  - owner: ann
+                    tag: latest
+              one:
+                summary: One artifact
+                value:
+                  items:
+                  - name: hello
+                    owner: ann
+                    tag: latest
+            schema:
+              $ref: "#/components/schemas/SubscriptionsRequest"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Replace your subscriptions
+      tags:
+      - rollouts
   /api/v1/tracker:
     get:
       description: Never requires a token.
@@ -7168,6 +8460,32 @@ components:
       - name
       - online
       - owner
+    Assignment:
+      type: object
+      description: Download and stage the version at once; switch to it once maySwitch
+        is true.
+      properties:
+        attempt:
+          type: integer
+          format: int32
+          description: The number of retries.
+        maySwitch:
+          type: boolean
+          description: "True once released, and for a canary in the canary phase."
+        move:
+          $ref: "#/components/schemas/Tag"
+        phase:
+          type: string
+          enum:
+          - staging
+          - canary
+          - released
+          - halted
+      required:
+      - attempt
+      - maySwitch
+      - move
+      - phase
     Ban:
       type: object
       properties:
@@ -7759,6 +9077,22 @@ components:
       required:
       - items
       - next
+    PageAssignment:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Assignment"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
     PageBan:
       type: object
       properties:
@@ -7846,6 +9180,54 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Peer"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
+    PageRollout:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Rollout"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
+    PageSubscriber:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Subscriber"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
+    PageSubscription:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Subscription"
         next:
           type:
           - string
@@ -8136,6 +9518,196 @@ components:
             minimum: 1
       required:
       - name
+    ReportRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        attempt:
+          type: integer
+          format: int32
+          description: The assignment's attempt.
+          maximum: 2147483647
+          minimum: 0
+        bytesDone:
+          type:
+          - integer
+          - "null"
+          format: int64
+          maximum: 9007199254740991
+          minimum: 0
+        bytesPerSecond:
+          type:
+          - integer
+          - "null"
+          format: int64
+          maximum: 9007199254740991
+          minimum: 0
+        bytesReceived:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: The bytes that came over the network.
+          maximum: 9007199254740991
+          minimum: 0
+        bytesTotal:
+          type:
+          - integer
+          - "null"
+          format: int64
+          maximum: 9007199254740991
+          minimum: 0
+        counter:
+          type: integer
+          format: int64
+          description: The counter of the assignment's move.
+          maximum: 9007199254740991
+          minimum: 0
+        liveVersion:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: The version that the subscriber runs.
+          maximum: 9007199254740991
+          minimum: 0
+        name:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+        owner:
+          type: string
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+        reason:
+          type:
+          - string
+          - "null"
+          description: Control characters other than line feed and tab are replaced
+            by U+FFFD.
+          maxLength: 2000
+        state:
+          type: string
+          pattern: ^(waiting|downloading|staged|live|failed)$
+        tag:
+          type: string
+          not:
+            type: string
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+      required:
+      - attempt
+      - counter
+      - name
+      - owner
+      - state
+      - tag
+    ReportsRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ReportRequest"
+          maxItems: 100
+          minItems: 0
+      required:
+      - items
+    Rollout:
+      type: object
+      description: "The last move of a tag, and how far its subscribers have followed\
+        \ it."
+      properties:
+        attempt:
+          type: integer
+          format: int32
+          description: The number of retries.
+        canary:
+          type: string
+          description: "How many subscribers switch first: N or P%."
+          example: 10%
+        completeCopies:
+          type: integer
+          format: int32
+          description: Online peers that hold all of the version.
+        counter:
+          type: integer
+          format: int64
+          description: "The counter of the tag move, which identifies the rollout."
+        counts:
+          $ref: "#/components/schemas/SubscriberCounts"
+        name:
+          type: string
+          example: model
+        owner:
+          type: string
+          example: ann
+        pending:
+          type: integer
+          format: int32
+          description: Subscribers that were online at the start and are not live.
+        phase:
+          type: string
+          enum:
+          - staging
+          - canary
+          - released
+          - halted
+        previous:
+          type: integer
+          format: int64
+          description: The version that the tag effectively had before.
+        size:
+          type: integer
+          format: int64
+          description: The sum of the version's file sizes in bytes.
+        startedAt:
+          type: string
+          format: date-time
+        status:
+          type: string
+          description: "`failed` if halted or any subscriber has failed; else `complete`\
+            \ if released, one is live and none is pending."
+          enum:
+          - running
+          - complete
+          - failed
+        subscribers:
+          type: integer
+          format: int32
+        tag:
+          type: string
+          example: latest
+        together:
+          type: boolean
+          description: Whether all stage the version before any switches.
+        version:
+          type: integer
+          format: int64
+          description: The version's number.
+      required:
+      - attempt
+      - completeCopies
+      - counter
+      - counts
+      - name
+      - owner
+      - pending
+      - phase
+      - size
+      - startedAt
+      - status
+      - subscribers
+      - tag
+      - together
+      - version
     SentMessage:
       type: object
       properties:
@@ -8249,6 +9821,154 @@ components:
       - name
       - nonce
       - signature
+    Subscriber:
+      type: object
+      properties:
+        bytesDone:
+          type: integer
+          format: int64
+        bytesPerSecond:
+          type: integer
+          format: int64
+        bytesReceived:
+          type: integer
+          format: int64
+          description: The bytes that came over the network.
+        bytesTotal:
+          type: integer
+          format: int64
+        canary:
+          type: boolean
+        liveVersion:
+          type: integer
+          format: int64
+          description: "The version that it runs, which may be an earlier one."
+        online:
+          type: boolean
+        peer:
+          type: string
+          example: web-1
+        reason:
+          type: string
+          description: "Why it waits or has failed. Untrusted text, which may have\
+            \ line feeds."
+        required:
+          type: boolean
+          description: Whether it was online when the rollout started.
+        state:
+          type: string
+          description: An offline peer is `offline` unless it has reported `live`
+            or `failed`.
+          enum:
+          - offline
+          - waiting
+          - downloading
+          - staged
+          - live
+          - failed
+        updatedAt:
+          type: string
+          format: date-time
+          description: When its report last changed.
+      required:
+      - canary
+      - online
+      - peer
+      - required
+      - state
+    SubscriberCounts:
+      type: object
+      description: The number of subscribers in each state.
+      properties:
+        downloading:
+          type: integer
+          format: int32
+        failed:
+          type: integer
+          format: int32
+        live:
+          type: integer
+          format: int32
+        offline:
+          type: integer
+          format: int32
+        staged:
+          type: integer
+          format: int32
+        waiting:
+          type: integer
+          format: int32
+      required:
+      - downloading
+      - failed
+      - live
+      - offline
+      - staged
+      - waiting
+    Subscription:
+      type: object
+      properties:
+        name:
+          type: string
+          description: Absent for all of the owner's artifacts.
+          example: model
+        online:
+          type: boolean
+          description: Whether the subscriber is online.
+        owner:
+          type: string
+          example: ann
+        peer:
+          type: string
+          example: web-1
+        tag:
+          type: string
+          example: latest
+      required:
+      - online
+      - owner
+      - peer
+      - tag
+    SubscriptionRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        name:
+          type:
+          - string
+          - "null"
+          description: Leave it out to follow all of the owner's artifacts.
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+        owner:
+          type: string
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+        tag:
+          type: string
+          not:
+            type: string
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+      required:
+      - owner
+      - tag
+    SubscriptionsRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/SubscriptionRequest"
+      required:
+      - items
     Tag:
       type: object
       description: The last move of a tag.

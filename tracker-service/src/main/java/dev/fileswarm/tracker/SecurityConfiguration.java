@@ -50,7 +50,10 @@ class SecurityConfiguration {
         API + "/contents",
         API + "/contents/**",
         API + "/artifacts",
-        API + "/artifacts/**"
+        API + "/artifacts/**",
+        API + "/subscriptions",
+        API + "/rollouts",
+        API + "/rollouts/**"
     };
 
     /** What works without a token, so that an expired one is no obstacle to getting a new one. */

@@ -39,7 +39,11 @@ class Completion implements GlobalOpenApiCustomizer {
             "listVersions",
             "getVersion",
             "listTags",
-            "getTag");
+            "getTag",
+            "listSubscriptions",
+            "listRollouts",
+            "getRollout",
+            "listRolloutSubscribers");
 
     /** Problems with requests that match no operation. */
     private static final EnumSet<ErrorCode> OUTSIDE_OPERATIONS =
@@ -54,6 +58,7 @@ class Completion implements GlobalOpenApiCustomizer {
             "contents",
             "swarm",
             "artifacts",
+            "rollouts",
             "events",
             "messages",
             "introductions",

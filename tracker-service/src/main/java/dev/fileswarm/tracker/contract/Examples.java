@@ -24,7 +24,12 @@ final class Examples {
             "listTags",
             "getTag",
             "moveTag",
-            "removeTag");
+            "removeTag",
+            "listSubscriptions",
+            "listRollouts",
+            "getRollout",
+            "listRolloutSubscribers",
+            "retryRollout");
     private static final String NAME = "ann";
     private static final String MESSAGE = "1790000000000-00c0ffee00";
     private static final String SIGNATURE_OF_NOBODY = "A".repeat(86);
@@ -120,6 +125,37 @@ final class Examples {
                         "form",
                         "Template (replace the signature)",
                         Map.of("number", 1, "counter", 1_790_000_000_001L, "signature", SIGNATURE_OF_NOBODY)));
+            case "replaceSubscriptions" ->
+                List.of(
+                        new Body(
+                                "all",
+                                "All of ann's artifacts",
+                                Map.of("items", List.of(Map.of("owner", NAME, "tag", "latest")))),
+                        new Body(
+                                "one",
+                                "One artifact",
+                                Map.of("items", List.of(Map.of("owner", NAME, "name", "hello", "tag", "latest")))));
+            case "reportStates" ->
+                List.of(new Body(
+                        "live",
+                        "Version 2 is live",
+                        Map.of(
+                                "items",
+                                List.of(Map.of(
+                                        "owner",
+                                        NAME,
+                                        "name",
+                                        "hello",
+                                        "tag",
+                                        "latest",
+                                        "counter",
+                                        2,
+                                        "attempt",
+                                        0,
+                                        "state",
+                                        "live",
+                                        "liveVersion",
+                                        2)))));
             case "sendMessage" ->
                 List.of(
                         new Body("plain", "A message", Map.of("to", NAME, "text", "hello ann")),

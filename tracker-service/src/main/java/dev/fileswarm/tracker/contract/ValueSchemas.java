@@ -31,6 +31,7 @@ final class ValueSchemas {
     private static final int MAX_MESSAGE_LENGTH = 4_096;
     private static final int MAX_VERSION_MESSAGE_LENGTH = 1_000;
     private static final int MAX_ATTRIBUTES = 8;
+    private static final int MAX_WATCHED = 100;
     private static final int FIRST_UNPRIVILEGED_PORT = 1_024;
     private static final int MAX_PORT = 65_535;
 
@@ -65,6 +66,13 @@ final class ValueSchemas {
         require(schema, "[^/:\\\\*?%;" + CONTROLS + "]+");
         forbid(schema, "^[.\\p{Z}]|\\p{Z}$|" + INVISIBLE_NAME);
         schema.setMaxLength(MAX_NAME_LENGTH);
+    }
+
+    /** A list of {@code OWNER/NAME}. */
+    static void watchlist(Schema<?> schema) {
+        schema.setMaxItems(MAX_WATCHED);
+        require(schema.getItems(), PeerName.FORM.pattern() + "/[^/:\\\\*?%;" + CONTROLS + "]{1,255}");
+        forbid(schema.getItems(), "/[.\\p{Z}]|\\p{Z}$");
     }
 
     /** A tag must not look like a version number. */

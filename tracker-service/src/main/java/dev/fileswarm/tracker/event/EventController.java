@@ -39,6 +39,7 @@ class EventController {
     private final Feed feed;
     private final Streams streams;
     private final Replay replay;
+    private final RolloutRenderer rollouts;
     private final Peers peers;
     private final Inboxes inboxes;
     private final ServerSentEvents events;
@@ -50,6 +51,7 @@ class EventController {
             Feed feed,
             Streams streams,
             Replay replay,
+            RolloutRenderer rollouts,
             Peers peers,
             Inboxes inboxes,
             ServerSentEvents events,
@@ -59,6 +61,7 @@ class EventController {
         this.feed = feed;
         this.streams = streams;
         this.replay = replay;
+        this.rollouts = rollouts;
         this.peers = peers;
         this.inboxes = inboxes;
         this.events = events;
@@ -79,6 +82,8 @@ class EventController {
                     | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, batched for up to 250 ms |
                     | `message` | a Message, which stays in your inbox until you acknowledge it |
                     | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
+                    | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
+                    | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
                     | `resync` | `{reason}`: events were missed; reload the resources |
                     | `cursor` | `{}`: only advances the event id |
                     | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced` or `signed-out`; the stream ends |
@@ -105,10 +110,16 @@ class EventController {
                                                                 "presence",
                                                                 "files",
                                                                 "messages",
-                                                                "introductions"
+                                                                "introductions",
+                                                                "rollouts"
                                                             })))
                     @RequestParam(required = false)
                     List<String> topics,
+            @Parameter(
+                            description =
+                                    "An artifact, as OWNER/NAME, for which to send `rollout` events. Repeat it for up to 100.")
+                    @RequestParam(required = false)
+                    List<String> watch,
             @Parameter(description = "The id of the last event received.")
                     @RequestHeader(name = "Last-Event-ID", required = false)
                     String lastEventIdHeader,
@@ -122,6 +133,9 @@ class EventController {
             throws IOException, InterruptedException {
         PeerInfo member = peers.member(caller);
         Set<Topic> wanted = Topic.parse(topics);
+        // Spring splits a single value at its commas, which an artifact's name may contain.
+        Watchlist watchlist =
+                watch == null ? Watchlist.EMPTY : Watchlist.parse(List.of(request.getParameterValues("watch")));
         // Whoever asks for the head alone waits for its end.
         if (request.getMethod().equals("HEAD")) {
             describe(response);
@@ -131,10 +145,16 @@ class EventController {
         Optional<StreamMail> mail = wanted.contains(Topic.MESSAGES)
                 ? Optional.of(new StreamMail(inboxes, Membership.of(member), clock.instant()))
                 : Optional.empty();
-        EventStream stream = new EventStream(member, session, wanted, settings.queue());
+        EventStream stream = new EventStream(member, session, wanted, watchlist, settings.queue());
         try {
             Feed.Start start = feed.join(stream);
-            serve(stream, mail, start, lastEventIdHeader == null ? lastEventId : lastEventIdHeader, response);
+            serve(
+                    stream,
+                    mail,
+                    start,
+                    rollouts.snapshot(stream),
+                    lastEventIdHeader == null ? lastEventId : lastEventIdHeader,
+                    response);
         } finally {
             streams.remove(stream);
         }
@@ -152,6 +172,7 @@ class EventController {
             EventStream stream,
             Optional<StreamMail> mail,
             Feed.Start start,
+            String watchedRollouts,
             String lastEventId,
             HttpServletResponse response)
             throws IOException, InterruptedException {
@@ -162,6 +183,7 @@ class EventController {
         Optional<FeedCursor> from =
                 lastEventId == null || lastEventId.isEmpty() ? Optional.empty() : replay.resumable(lastEventId, start);
         loop.begin(ready, from.orElse(start.cursor()));
+        if (!watchedRollouts.isEmpty()) loop.sendNow(watchedRollouts);
         if (from.isPresent()) loop.replay(replay, from.get(), start.cursor());
         else if (lastEventId != null && !lastEventId.isEmpty()) loop.resync("too-old", start.cursor());
         loop.run(feed::cursor, () -> peers.isSignedIn(stream.session()));

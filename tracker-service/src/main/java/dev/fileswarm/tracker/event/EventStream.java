@@ -16,15 +16,17 @@ final class EventStream {
     private final PeerInfo member;
     private final CallerSession session;
     private final Set<Topic> topics;
+    private final Watchlist watchlist;
     private final BlockingQueue<List<Outgoing>> waiting;
 
     /** Written once, under this stream's monitor; nothing is added afterwards. */
     private volatile Goodbye ending;
 
-    EventStream(PeerInfo member, CallerSession session, Set<Topic> topics, int queue) {
+    EventStream(PeerInfo member, CallerSession session, Set<Topic> topics, Watchlist watchlist, int queue) {
         this.member = member;
         this.session = session;
         this.topics = Set.copyOf(topics);
+        this.watchlist = watchlist;
         this.waiting = new ArrayBlockingQueue<>(queue);
     }
 
@@ -42,6 +44,10 @@ final class EventStream {
 
     Set<Topic> topics() {
         return topics;
+    }
+
+    Watchlist watchlist() {
+        return watchlist;
     }
 
     Optional<Goodbye> ending() {

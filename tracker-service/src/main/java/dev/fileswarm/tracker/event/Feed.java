@@ -230,11 +230,11 @@ class Feed {
     private void handOver(FeedBatch batch) {
         FeedCursor before = cursor;
         FeedCursor after = before.with(batch.tracker(), batch.next());
-        if (!streams.isEmpty()) {
+        List<EventStream> audience = streams.all();
+        if (!audience.isEmpty()) {
             try {
-                Rendering rendering = renderer.render(batch, before, streams.readers()::contains);
-                streams.forEach(stream ->
-                        stream.offer(rendering.forReader(stream.reader(), stream.session(), stream.topics())));
+                Rendering rendering = renderer.render(batch, before, audience);
+                audience.forEach(stream -> stream.offer(rendering.forStream(stream)));
             } catch (RuntimeException e) {
                 LOG.warn("Could not deliver events; asking clients to resync", e);
                 resync(after, "lost");

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.shared.ContentId;
 import dev.fileswarm.tracker.shared.PeerName;
@@ -12,6 +13,7 @@ final class FeedCodec {
     private static final String NAME = "name";
     private static final String OTHER = "other";
     private static final String NAMES = "names";
+    private static final String TAG = "tag";
 
     private FeedCodec() {}
 
@@ -37,6 +39,10 @@ final class FeedCodec {
             case FeedEvent.Sight sight ->
                 document("sight", sight.name()).append(OTHER, sight.reader().text());
             case FeedEvent.SignedOut out -> document("signed-out", out.name()).append("session", out.session());
+            case FeedEvent.Assigned assigned ->
+                new Document(KIND, "assigned").append(TAG, assigned.tag().key());
+            case FeedEvent.Progressed progressed ->
+                new Document(KIND, "progressed").append(TAG, progressed.tag().key());
             case FeedEvent.Lost ignored -> new Document(KIND, "lost");
         };
     }
@@ -61,6 +67,8 @@ final class FeedCodec {
             case "introduction" -> new FeedEvent.Introduction(name(event), other(event));
             case "sight" -> new FeedEvent.Sight(name(event), other(event));
             case "signed-out" -> new FeedEvent.SignedOut(name(event), event.getString("session"));
+            case "assigned" -> new FeedEvent.Assigned(TagId.parse(event.getString(TAG)));
+            case "progressed" -> new FeedEvent.Progressed(TagId.parse(event.getString(TAG)));
             default -> new FeedEvent.Lost();
         };
     }

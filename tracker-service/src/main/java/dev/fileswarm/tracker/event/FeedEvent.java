@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
@@ -44,6 +45,12 @@ sealed interface FeedEvent {
             return receivers;
         }
     }
+
+    /** The tag moved, or its rollout's phase, attempt or canaries changed. */
+    record Assigned(TagId tag) implements FeedEvent {}
+
+    /** A subscriber of the tag came, left or changed its state. */
+    record Progressed(TagId tag) implements FeedEvent {}
 
     record Introduction(PeerName to, PeerName from) implements FeedEvent {}
 

@@ -4,6 +4,7 @@ import dev.fileswarm.tracker.content.OfferEvent;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.message.MessagesArrived;
 import dev.fileswarm.tracker.peer.PeerEvent;
+import dev.fileswarm.tracker.rollout.RolloutEvent;
 import java.time.Clock;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -44,6 +45,14 @@ class FeedSource {
         feed.tell(new FeedEvent.Offers(event.files().stream()
                 .map(file -> new OfferKey(event.owner(), file.content(), file.name()))
                 .toList()));
+    }
+
+    @EventListener
+    void on(RolloutEvent event) {
+        switch (event) {
+            case RolloutEvent.Assigned assigned -> feed.tell(new FeedEvent.Assigned(assigned.tag()));
+            case RolloutEvent.Progressed progressed -> feed.tell(new FeedEvent.Progressed(progressed.tag()));
+        }
     }
 
     @EventListener

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.content.OfferLookup;
 import dev.fileswarm.tracker.peer.Blocks;
@@ -10,6 +11,7 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,29 +35,41 @@ class Renderer {
     private final Blocks blocks;
     private final Introductions introductions;
     private final OfferLookup offers;
+    private final RolloutRenderer rollouts;
     private final ServerSentEvents events;
 
-    Renderer(Peers peers, Blocks blocks, Introductions introductions, OfferLookup offers, ServerSentEvents events) {
+    Renderer(
+            Peers peers,
+            Blocks blocks,
+            Introductions introductions,
+            OfferLookup offers,
+            RolloutRenderer rollouts,
+            ServerSentEvents events) {
         this.peers = peers;
         this.blocks = blocks;
         this.introductions = introductions;
         this.offers = offers;
+        this.rollouts = rollouts;
         this.events = events;
     }
 
     /**
      * @param before the position of all readers before the batch
-     * @param isReader whether somebody of that name reads it
+     * @param audience the streams that read it
      */
-    Rendering render(FeedBatch batch, FeedCursor before, Predicate<PeerName> isReader) {
+    Rendering render(FeedBatch batch, FeedCursor before, Collection<EventStream> audience) {
+        Predicate<PeerName> isReader =
+                audience.stream().map(EventStream::reader).collect(Collectors.toSet())::contains;
         Set<PeerName> named = new HashSet<>();
         batch.events().forEach(event -> named.addAll(namedIn(event)));
         Map<PeerName, PeerInfo> known = peers.findAll(named);
-        One one = new One(known, blocks.hiding(known.values(), isReader), isReader);
+        One one = new One(known, blocks.hiding(known.values(), isReader), isReader, audience);
         long number = batch.first();
         for (FeedEvent event : batch.events())
             one.add(event, before.with(batch.tracker(), ++number).text());
-        one.correctPresence(before.with(batch.tracker(), batch.next()).text());
+        String end = before.with(batch.tracker(), batch.next()).text();
+        one.correctPresence(end);
+        one.changedRollouts.forEach(tag -> rollouts.rollout(tag, end, audience, one.rendering));
         return one.rendering;
     }
 
@@ -68,6 +82,8 @@ class Renderer {
             case FeedEvent.Introduction ignored -> Set.of();
             case FeedEvent.Mail ignored -> Set.of();
             case FeedEvent.SignedOut ignored -> Set.of();
+            case FeedEvent.Assigned ignored -> Set.of();
+            case FeedEvent.Progressed ignored -> Set.of();
             case FeedEvent.Lost ignored -> Set.of();
         };
     }
@@ -75,14 +91,21 @@ class Renderer {
     private final class One {
         private final Rendering rendering = new Rendering();
         private final Map<PeerName, Boolean> toldOnline = new LinkedHashMap<>();
+        private final Set<TagId> changedRollouts = new LinkedHashSet<>();
         private final Map<PeerName, PeerInfo> known;
         private final Map<PeerName, Set<PeerName>> hiding;
         private final Predicate<PeerName> isReader;
+        private final Collection<EventStream> audience;
 
-        One(Map<PeerName, PeerInfo> known, Map<PeerName, Set<PeerName>> hiding, Predicate<PeerName> isReader) {
+        One(
+                Map<PeerName, PeerInfo> known,
+                Map<PeerName, Set<PeerName>> hiding,
+                Predicate<PeerName> isReader,
+                Collection<EventStream> audience) {
             this.known = known;
             this.hiding = hiding;
             this.isReader = isReader;
+            this.audience = audience;
         }
 
         void add(FeedEvent event, String cursor) {
@@ -96,6 +119,11 @@ class Renderer {
                 case FeedEvent.Introduction introduction -> introduction(introduction, cursor);
                 case FeedEvent.Sight sight -> sight(sight, cursor);
                 case FeedEvent.SignedOut out -> rendering.signedOut(out.name(), out.session());
+                case FeedEvent.Assigned assigned -> {
+                    rollouts.assignment(assigned.tag(), cursor, audience, rendering);
+                    changedRollouts.add(assigned.tag());
+                }
+                case FeedEvent.Progressed progressed -> changedRollouts.add(progressed.tag());
                 case FeedEvent.Lost ignored ->
                     rendering.toAll(null, events.event("resync", cursor, new EventViews.Reason("lost")), Set.of());
             }

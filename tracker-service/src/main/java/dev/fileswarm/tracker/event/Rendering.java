@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.CallerSession;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
@@ -26,6 +27,9 @@ final class Rendering {
         /** To those named, each with a text of its own. */
         record Private(Topic topic, Map<PeerName, String> texts) implements Part {}
 
+        /** To those named, on their streams that watch the tag's artifact. */
+        record Watched(TagId tag, Map<PeerName, String> texts) implements Part {}
+
         record Mail(Outgoing.Mail mail, Set<PeerName> receivers) implements Part {}
 
         /** @param session null for all of the name's */
@@ -42,6 +46,11 @@ final class Rendering {
         special.addAll(texts.keySet());
     }
 
+    void toWatchers(TagId tag, Map<PeerName, String> texts) {
+        parts.add(new Part.Watched(tag, texts));
+        special.addAll(texts.keySet());
+    }
+
     void mail(Outgoing.Mail mail, Set<PeerName> receivers) {
         parts.add(new Part.Mail(mail, receivers));
         special.addAll(receivers);
@@ -53,12 +62,15 @@ final class Rendering {
     }
 
     /** In the order of the events. */
-    List<Outgoing> forReader(PeerName reader, CallerSession session, Set<Topic> topics) {
-        if (special.contains(reader)) return outgoing(reader, session, topics);
-        return common.computeIfAbsent(topics, wanted -> outgoing(reader, session, wanted));
+    List<Outgoing> forStream(EventStream stream) {
+        if (special.contains(stream.reader())) return outgoing(stream);
+        return common.computeIfAbsent(stream.topics(), wanted -> outgoing(stream));
     }
 
-    private List<Outgoing> outgoing(PeerName reader, CallerSession session, Set<Topic> topics) {
+    private List<Outgoing> outgoing(EventStream stream) {
+        PeerName reader = stream.reader();
+        CallerSession session = stream.session();
+        Set<Topic> topics = stream.topics();
         List<Outgoing> outgoing = new ArrayList<>();
         StringBuilder text = new StringBuilder();
         for (Part part : parts) {
@@ -69,6 +81,10 @@ final class Rendering {
                 }
                 case Part.Private each -> {
                     if (topics.contains(each.topic())) text.append(each.texts().getOrDefault(reader, ""));
+                }
+                case Part.Watched watched -> {
+                    if (stream.watchlist().covers(watched.tag()))
+                        text.append(watched.texts().getOrDefault(reader, ""));
                 }
                 case Part.Mail some -> {
                     if (topics.contains(Topic.MESSAGES) && some.receivers().contains(reader)) {

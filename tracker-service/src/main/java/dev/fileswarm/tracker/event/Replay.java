@@ -1,7 +1,5 @@
 package dev.fileswarm.tracker.event;
 
-import dev.fileswarm.tracker.peer.CallerSession;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -57,15 +55,10 @@ class Replay {
                         .filter(found -> found.first() == number)
                         .map(found -> found.until(to.nextOf(tracker)));
                 if (batch.isEmpty()) return false;
-                sink.send(rendered(batch.get(), at, stream.reader(), stream.session(), stream.topics()));
+                sink.send(renderer.render(batch.get(), at, List.of(stream)).forStream(stream));
                 at = at.with(tracker, batch.get().next());
             }
         }
         return true;
-    }
-
-    private List<Outgoing> rendered(
-            FeedBatch batch, FeedCursor before, PeerName reader, CallerSession session, Set<Topic> topics) {
-        return renderer.render(batch, before, reader::equals).forReader(reader, session, topics);
     }
 }

@@ -45,6 +45,12 @@ final class StreamLoop {
         out.flush();
     }
 
+    /** Sends events that have no place in the feed. */
+    void sendNow(String text) throws IOException {
+        write(text);
+        out.flush();
+    }
+
     void resync(String reason, FeedCursor at) throws IOException {
         write(events.event("resync", at.text(), new EventViews.Reason(reason)));
         clientAt = at;

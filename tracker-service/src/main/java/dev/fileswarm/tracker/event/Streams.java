@@ -2,17 +2,15 @@ package dev.fileswarm.tracker.event;
 
 import dev.fileswarm.tracker.peer.CallerSession;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
@@ -69,12 +67,8 @@ class Streams {
         stream.ending().ifPresent(reason -> ended.get(reason).increment());
     }
 
-    boolean isEmpty() {
-        return bySession.isEmpty();
-    }
-
-    Set<PeerName> readers() {
-        return bySession.values().stream().map(EventStream::reader).collect(Collectors.toSet());
+    List<EventStream> all() {
+        return List.copyOf(bySession.values());
     }
 
     void forEach(Consumer<EventStream> action) {

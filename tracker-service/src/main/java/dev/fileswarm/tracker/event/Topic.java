@@ -15,7 +15,8 @@ enum Topic {
     PRESENCE,
     FILES,
     MESSAGES,
-    INTRODUCTIONS;
+    INTRODUCTIONS,
+    ROLLOUTS;
 
     private static final String ALL = Arrays.stream(values()).map(Topic::text).collect(Collectors.joining(", "));
 

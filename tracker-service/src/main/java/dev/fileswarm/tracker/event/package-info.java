@@ -14,5 +14,5 @@
  * </pre>
  */
 @org.springframework.modulith.ApplicationModule(
-        allowedDependencies = {"shared", "problem", "store", "peer", "content", "message"})
+        allowedDependencies = {"shared", "problem", "store", "peer", "content", "message", "artifact", "rollout"})
 package dev.fileswarm.tracker.event;

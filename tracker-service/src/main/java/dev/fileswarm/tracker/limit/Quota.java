@@ -8,6 +8,7 @@ public enum Quota {
     /** Across all artifacts of one owner. */
     VERSIONS_PER_PEER(100_000),
     TAGS_PER_ARTIFACT(100),
+    SUBSCRIPTIONS_PER_PEER(1_000),
 
     /** A quarter of all that there are: some thousand agents behind one address fit, each with its stream of events. */
     CONNECTIONS_PER_ADDRESS(2_000);

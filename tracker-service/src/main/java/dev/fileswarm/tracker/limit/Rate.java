@@ -23,7 +23,11 @@ public enum Rate {
     /** Messages to everybody, each of which is a write for everybody. */
     BROADCASTS_PER_SENDER(60),
     /** Publish requests from one name. Bounds how fast tombstones, which no quota counts, can accumulate. */
-    PUBLISHES_PER_PEER(600);
+    PUBLISHES_PER_PEER(600),
+    /** Replacements of one name's subscriptions. */
+    SUBSCRIBES_PER_PEER(600),
+    /** Report requests from one name. An agent sends one a second while it downloads, and one for each change of state. */
+    REPORTS_PER_PEER(1_200);
 
     private final long usualPerMinute;
 

@@ -85,6 +85,10 @@ class BlockStore implements StoreIndexes {
         return against.recall(blocked);
     }
 
+    Map<PeerName, List<BlockDocument>> recallAgainstEach(Collection<PeerName> blocked) {
+        return against.recallAll(blocked);
+    }
+
     private List<List<BlockDocument>> againstEach(List<PeerName> blocked) {
         Set<String> names = blocked.stream().map(PeerName::key).collect(Collectors.toSet());
         Map<String, List<BlockDocument>> found =

@@ -46,6 +46,13 @@ public class Blocks {
         return sight(reader, blocks.against(reader));
     }
 
+    /** What each of these peers sees of others, or saw a moment ago. */
+    public Map<PeerName, Sight> sightsOf(Collection<PeerName> readers) {
+        Map<PeerName, Sight> sights = new HashMap<>();
+        blocks.recallAgainstEach(readers).forEach((reader, against) -> sights.put(reader, sight(reader, against)));
+        return sights;
+    }
+
     private Sight sight(PeerName reader, List<BlockDocument> against) {
         if (against.isEmpty()) return Sight.EVERYTHING;
         return peers.find(reader)

@@ -2,32 +2,51 @@ package dev.fileswarm.tracker.peer;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * The grace period after a store outage. No peer can renew its lease while the store is unreachable, so a lease that expired
  * during an outage says nothing about the peer. Peers get one lease duration to renew before they are reported offline.
  *
  * <p>An outage is a gap between two responses of the store. That also covers a call that stalls and then succeeds, as during
- * an election, and a tracker that was suspended. Not thread-safe.
+ * an election, and a tracker that was suspended. Thread-safe.
  */
 @NullMarked
-final class OutageGrace {
+@Component
+public final class OutageGrace {
     /** One heartbeat interval. A peer that renews on schedule outlasts a shorter gap on the lease that it has. */
     static final Duration MAX_GAP = Duration.ofSeconds(10);
 
+    private @Nullable Instant firstResponse;
     private @Nullable Instant lastResponse;
     private @Nullable Instant recoveredAt;
 
     /** Records a response of the store. The caller polls far more often than {@link #MAX_GAP}. */
-    void storeResponded(Instant now) {
+    synchronized void storeResponded(Instant now) {
+        if (firstResponse == null) firstResponse = now;
         if (lastResponse != null && now.isAfter(lastResponse.plus(MAX_GAP))) recoveredAt = now;
         lastResponse = now;
     }
 
     /** False before the recovery too, so that a clock that was set back does not prolong the period. */
-    boolean isActive(Instant now) {
-        return recoveredAt != null && !now.isBefore(recoveredAt) && now.isBefore(recoveredAt.plus(Presence.LEASE));
+    synchronized boolean isActive(Instant now) {
+        return recoveredAt != null && isWithinLease(recoveredAt, now);
+    }
+
+    /**
+     * Whether an offline peer may only have been unable to renew its lease. That is so for one lease duration after an outage
+     * or this tracker's start, unless the peer has been seen since.
+     */
+    public synchronized boolean excuses(Instant lastSeenAt, Instant now) {
+        if (lastResponse == null || now.isAfter(lastResponse.plus(MAX_GAP))) return true;
+        Instant reachableSince = Objects.requireNonNullElse(recoveredAt, firstResponse);
+        return lastSeenAt.isBefore(reachableSince) && isWithinLease(reachableSince, now);
+    }
+
+    private static boolean isWithinLease(Instant start, Instant now) {
+        return !now.isBefore(start) && now.isBefore(start.plus(Presence.LEASE));
     }
 }

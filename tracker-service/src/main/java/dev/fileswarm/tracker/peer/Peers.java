@@ -119,6 +119,11 @@ public class Peers {
         return find(name).orElseThrow(() -> givenUp(name));
     }
 
+    /** The caller's membership, as it is or was a moment ago. */
+    public Membership recallMembership(Caller caller) {
+        return Membership.of(recalled(nameOf(caller)));
+    }
+
     private static ProblemException givenUp(PeerName name) {
         return new ProblemException(
                 ErrorCode.UNKNOWN_PEER, "The name '" + name + "' was deregistered. Register again.");

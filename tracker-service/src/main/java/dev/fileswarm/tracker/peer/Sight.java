@@ -30,6 +30,11 @@ public final class Sight {
                 && hiddenSince.containsKey(Membership.of(peer).text());
     }
 
+    /** Whether any peer has blocked the reader. */
+    public boolean hidesAnybody() {
+        return !hiddenSince.isEmpty();
+    }
+
     Map<String, Instant> hiddenSince() {
         return hiddenSince;
     }

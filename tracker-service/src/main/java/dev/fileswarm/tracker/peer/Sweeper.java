@@ -34,7 +34,7 @@ class Sweeper {
     private final Operators operators;
     private final StoreClock storeClock;
     private final Clock clock;
-    private final OutageGrace grace = new OutageGrace();
+    private final OutageGrace grace;
 
     /** Whose lease ended before is known to be offline: with the years, most names are. */
     private volatile Instant toldUntil = Instant.EPOCH;
@@ -46,6 +46,7 @@ class Sweeper {
             Tokens tokens,
             Operators operators,
             StoreClock storeClock,
+            OutageGrace grace,
             Clock clock) {
         this.peers = peers;
         this.presence = presence;
@@ -53,6 +54,7 @@ class Sweeper {
         this.tokens = tokens;
         this.operators = operators;
         this.storeClock = storeClock;
+        this.grace = grace;
         this.clock = clock;
     }
 

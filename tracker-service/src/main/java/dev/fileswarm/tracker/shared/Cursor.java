@@ -19,7 +19,11 @@ public enum Cursor {
     MESSAGES,
     ARTIFACTS,
     VERSIONS,
-    TAGS;
+    TAGS,
+    SUBSCRIPTIONS,
+    ASSIGNMENTS,
+    ROLLOUTS,
+    SUBSCRIBERS;
 
     public static final int MAX_TEXT = 2_048;
 

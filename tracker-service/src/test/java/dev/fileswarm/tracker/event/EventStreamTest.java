@@ -20,6 +20,7 @@ class EventStreamTest {
             new PeerInfo(PeerName.of("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of()),
             new CallerSession("s"),
             Set.of(Topic.MESSAGES),
+            Watchlist.EMPTY,
             2);
 
     @Test

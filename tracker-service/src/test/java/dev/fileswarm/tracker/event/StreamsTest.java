@@ -27,6 +27,7 @@ class StreamsTest {
                 new PeerInfo(PeerName.of("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of()),
                 OWN,
                 Set.of(),
+                Watchlist.EMPTY,
                 1));
         assertThatCode(() -> streams.refuseTooMany(OWN)).doesNotThrowAnyException();
         assertThatThrownBy(() -> streams.refuseTooMany(new CallerSession("another")))

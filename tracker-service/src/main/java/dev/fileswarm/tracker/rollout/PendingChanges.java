@@ -1,0 +1,83 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.CurrentTag;
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.peer.PeerEvent;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Coalesces changes to subscribers, and a few times a second advances and announces the rollouts that they affect.
+ * What a crash or a store failure loses here, {@link RolloutSweeper} finds.
+ */
+@Component
+class PendingChanges {
+    private static final Logger LOG = LoggerFactory.getLogger(PendingChanges.class);
+    private static final long FLUSH_EVERY_MILLIS = 200;
+
+    private final Set<PeerName> peers = ConcurrentHashMap.newKeySet();
+    private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
+    private final Set<TagId> reported = ConcurrentHashMap.newKeySet();
+
+    private final SubscriptionStore store;
+    private final SubscribedTags subscribedTags;
+    private final Reconciler reconciler;
+    private final ApplicationEventPublisher events;
+
+    PendingChanges(
+            SubscriptionStore store,
+            SubscribedTags subscribedTags,
+            Reconciler reconciler,
+            ApplicationEventPublisher events) {
+        this.store = store;
+        this.subscribedTags = subscribedTags;
+        this.reconciler = reconciler;
+        this.events = events;
+    }
+
+    @EventListener({PeerEvent.CameOnline.class, PeerEvent.WentOffline.class})
+    void presenceChanged(PeerEvent event) {
+        peers.add(event.name());
+    }
+
+    /** Notes subscriptions that a peer has added or dropped. */
+    void subscriptionsChanged(Collection<Subscription> changed) {
+        subscriptions.addAll(changed);
+    }
+
+    /** Notes tags whose subscribers have reported a new state. The caller reconciles them itself. */
+    void statesChanged(Collection<TagId> tags) {
+        reported.addAll(tags);
+    }
+
+    @Scheduled(fixedDelay = FLUSH_EVERY_MILLIS)
+    void flush() {
+        Set<TagId> changed = drain(reported);
+        try {
+            Set<Subscription> affected = drain(subscriptions);
+            store.ofPeers(drain(peers)).forEach(set -> affected.addAll(set.subscriptions()));
+            List<CurrentTag> tags = subscribedTags.of(affected);
+            tags.forEach(tag -> changed.add(tag.id()));
+            reconciler.reconcileDue(tags);
+        } catch (RuntimeException e) {
+            LOG.debug("Could not advance rollouts; the next sweep will", e);
+        }
+        changed.forEach(tag -> events.publishEvent(new RolloutEvent.Progressed(tag)));
+    }
+
+    private static <T> Set<T> drain(Set<T> pending) {
+        Set<T> taken = new HashSet<>(pending);
+        pending.removeAll(taken);
+        return taken;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.fileswarm.tracker.rollout;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a subscriber last said about one tag.
+ *
+ * @param counter the tag move that the state refers to
+ * @param attempt the attempt that a failure refers to
+ */
+record Report(
+        long counter,
+        int attempt,
+        SubscriberState state,
+        @Nullable Long liveVersion,
+        @Nullable Long bytesDone,
+        @Nullable Long bytesTotal,
+        @Nullable Long bytesPerSecond,
+        @Nullable Long bytesReceived,
+        @Nullable String reason) {
+
+    /** The report of a subscriber that has said nothing about a rollout yet. */
+    static Report waiting(RolloutDocument rollout, @Nullable Long liveVersion) {
+        return new Report(
+                rollout.counter(),
+                rollout.attempt(),
+                SubscriberState.WAITING,
+                liveVersion,
+                null,
+                null,
+                null,
+                null,
+                null);
+    }
+
+    /** What the report means for a rollout. One about another move, or a failure before a retry, counts as waiting. */
+    Report in(RolloutDocument rollout) {
+        boolean isOutdated =
+                counter != rollout.counter() || (state == SubscriberState.FAILED && attempt < rollout.attempt());
+        return isOutdated ? waiting(rollout, liveVersion) : this;
+    }
+
+    boolean hasSameState(Report other) {
+        return counter == other.counter && attempt == other.attempt && state == other.state;
+    }
+}

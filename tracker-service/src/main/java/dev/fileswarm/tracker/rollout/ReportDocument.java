@@ -1,0 +1,58 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.peer.Membership;
+import java.time.Instant;
+import java.util.Date;
+import java.util.Objects;
+import org.bson.Document;
+
+/**
+ * A subscriber's last report about one tag.
+ *
+ * @param rollout see {@link TagId#key}
+ * @param member the subscriber's {@link Membership}
+ * @param updatedAt when the report last changed
+ */
+record ReportDocument(String rollout, String member, Report report, Instant updatedAt) {
+    String id() {
+        return rollout + "/" + member;
+    }
+
+    /** Mapped by hand, because a large rollout writes and reads thousands of reports a second. */
+    Document toBson() {
+        Document bson = new Document("_id", id())
+                .append("rollout", rollout)
+                .append("member", member)
+                .append("updatedAt", Date.from(updatedAt))
+                .append("counter", report.counter())
+                .append("attempt", report.attempt())
+                .append("state", report.state().name())
+                .append("liveVersion", report.liveVersion())
+                .append("bytesDone", report.bytesDone())
+                .append("bytesTotal", report.bytesTotal())
+                .append("bytesPerSecond", report.bytesPerSecond())
+                .append("bytesReceived", report.bytesReceived())
+                .append("reason", report.reason());
+        bson.values().removeIf(Objects::isNull);
+        return bson;
+    }
+
+    static ReportDocument of(Document bson) {
+        Report report = new Report(
+                bson.getLong("counter"),
+                bson.getInteger("attempt"),
+                SubscriberState.valueOf(bson.getString("state")),
+                bson.getLong("liveVersion"),
+                bson.getLong("bytesDone"),
+                bson.getLong("bytesTotal"),
+                bson.getLong("bytesPerSecond"),
+                bson.getLong("bytesReceived"),
+                bson.getString("reason"));
+        return new ReportDocument(
+                bson.getString("rollout"),
+                bson.getString("member"),
+                report,
+                bson.getDate("updatedAt").toInstant());
+    }
+}

@@ -1,0 +1,99 @@
+package dev.fileswarm.tracker.rollout;
+
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.ReplaceOneModel;
+import com.mongodb.client.model.ReplaceOptions;
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.store.StoreIndexes;
+import dev.fileswarm.tracker.store.Upsert;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bson.Document;
+import org.bson.conversions.Bson;
+import org.springframework.data.domain.Sort;
+import org.springframework.data.mongodb.core.MongoOperations;
+import org.springframework.data.mongodb.core.index.Index;
+import org.springframework.data.mongodb.core.query.Query;
+import org.springframework.stereotype.Repository;
+
+/** Reads and writes subscribers' reports. */
+@Repository
+class ReportStore implements StoreIndexes {
+    static final String REPORTS = "subscriberReports";
+
+    private final MongoOperations mongo;
+
+    ReportStore(MongoOperations mongo) {
+        this.mongo = mongo;
+    }
+
+    @Override
+    public List<On> indexes() {
+        return Stream.of("rollout", "member", "state")
+                .map(field -> StoreIndexes.on(REPORTS, new Index(field, Sort.Direction.ASC)))
+                .toList();
+    }
+
+    List<ReportDocument> findAll(Collection<String> ids) {
+        return ids.isEmpty() ? List.of() : find(Filters.in("_id", ids));
+    }
+
+    List<ReportDocument> about(TagId tag) {
+        return find(Filters.eq("rollout", tag.key()));
+    }
+
+    List<ReportDocument> ofMember(String member) {
+        return find(Filters.eq("member", member));
+    }
+
+    long countIn(SubscriberState state) {
+        return mongo.execute(REPORTS, all -> all.countDocuments(Filters.eq("state", state.name())));
+    }
+
+    /** The tags that have a report. */
+    List<TagId> tags() {
+        return mongo.findDistinct(new Query(), "rollout", REPORTS, String.class).stream()
+                .map(TagId::parse)
+                .toList();
+    }
+
+    List<String> members() {
+        return mongo.findDistinct(new Query(), "member", REPORTS, String.class);
+    }
+
+    /** Writes in id order, because concurrent bulk writes can otherwise deadlock on FerretDB. */
+    void saveAll(Collection<ReportDocument> reports) {
+        if (reports.isEmpty()) return;
+        List<ReplaceOneModel<Document>> writes = reports.stream()
+                .sorted(Comparator.comparing(ReportDocument::id))
+                .map(one -> new ReplaceOneModel<>(
+                        Filters.eq("_id", one.id()), one.toBson(), new ReplaceOptions().upsert(true)))
+                .toList();
+        Upsert.run(() -> mongo.execute(REPORTS, all -> all.bulkWrite(writes)));
+    }
+
+    void deleteAll(Collection<ReportDocument> reports) {
+        if (!reports.isEmpty())
+            delete(Filters.in("_id", reports.stream().map(ReportDocument::id).toList()));
+    }
+
+    void deleteAbout(TagId tag) {
+        delete(Filters.eq("rollout", tag.key()));
+    }
+
+    void deleteOfMember(String member) {
+        delete(Filters.eq("member", member));
+    }
+
+    private List<ReportDocument> find(Bson filter) {
+        return mongo.execute(
+                REPORTS, all -> all.find(filter).map(ReportDocument::of).into(new ArrayList<>()));
+    }
+
+    private void delete(Bson filter) {
+        mongo.execute(REPORTS, all -> all.deleteMany(filter));
+    }
+}

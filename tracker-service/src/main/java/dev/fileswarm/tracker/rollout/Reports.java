@@ -1,0 +1,114 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.CurrentTag;
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.limit.Limits;
+import dev.fileswarm.tracker.limit.Rate;
+import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.store.Together;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stores subscribers' reports, and advances the rollouts that they affect before the subscriber is answered. Concurrent
+ * requests share one batch, so a thousand subscribers cost a few bulk writes and a few passes over their rollout.
+ */
+@Component
+class Reports {
+    private static final int BATCHES_AT_ONCE = 2;
+    private static final int REQUESTS_PER_BATCH = 250;
+
+    private final Together<Request, Boolean> batches =
+            new Together<>(BATCHES_AT_ONCE, REQUESTS_PER_BATCH, this::storeAll);
+
+    private final ReportStore store;
+    private final SubscriptionStore subscriptions;
+    private final SubscribedTags tags;
+    private final Reconciler reconciler;
+    private final PendingChanges pending;
+    private final RolloutMetrics metrics;
+    private final Limits limits;
+    private final Clock clock;
+
+    private record Request(Membership member, Map<TagId, Report> reports) {}
+
+    Reports(
+            ReportStore store,
+            SubscriptionStore subscriptions,
+            SubscribedTags tags,
+            Reconciler reconciler,
+            PendingChanges pending,
+            RolloutMetrics metrics,
+            Limits limits,
+            Clock clock) {
+        this.store = store;
+        this.subscriptions = subscriptions;
+        this.tags = tags;
+        this.reconciler = reconciler;
+        this.pending = pending;
+        this.metrics = metrics;
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    /** Ignores reports about tags that do not exist, or that the member does not subscribe to. */
+    void accept(Membership member, Map<TagId, Report> reports) {
+        limits.take(Rate.REPORTS_PER_PEER, member.name().key());
+        batches.ask(new Request(member, reports));
+    }
+
+    private List<Boolean> storeAll(List<Request> requests) {
+        List<CurrentTag> existing = tags.existing(requests.stream()
+                .flatMap(request -> request.reports().keySet().stream())
+                .toList());
+        Map<String, ReportDocument> accepted =
+                accepted(requests, existing.stream().map(CurrentTag::id).collect(Collectors.toSet()));
+        Map<String, Report> former = store.findAll(accepted.keySet()).stream()
+                .collect(Collectors.toMap(ReportDocument::id, ReportDocument::report));
+
+        List<ReportDocument> changed = accepted.values().stream()
+                .filter(one -> !one.report().equals(former.get(one.id())))
+                .toList();
+        store.saveAll(changed);
+
+        Set<String> withNewState = new HashSet<>();
+        for (ReportDocument one : changed) {
+            Report before = former.get(one.id());
+            if (before != null && before.hasSameState(one.report())) continue;
+            metrics.reported(one.report().state());
+            withNewState.add(one.rollout());
+        }
+        List<CurrentTag> affected = existing.stream()
+                .filter(tag -> withNewState.contains(tag.id().key()))
+                .toList();
+        pending.statesChanged(affected.stream().map(CurrentTag::id).toList());
+        reconciler.reconcileDue(affected);
+        return Collections.nCopies(requests.size(), true);
+    }
+
+    /** The reports to keep, by id. Of a subscriber's two reports about one tag, the later wins. */
+    private Map<String, ReportDocument> accepted(List<Request> requests, Set<TagId> existing) {
+        Map<Membership, SubscriptionsDocument> sets =
+                subscriptions.ofMembers(requests.stream().map(Request::member).toList());
+        Instant now = clock.instant();
+        Map<String, ReportDocument> accepted = new HashMap<>();
+        for (Request request : requests) {
+            SubscriptionsDocument set = sets.get(request.member());
+            if (set == null) continue;
+            request.reports().forEach((tag, report) -> {
+                if (!existing.contains(tag) || !set.covers(tag)) return;
+                ReportDocument document = new ReportDocument(tag.key(), set.member(), report, now);
+                accepted.put(document.id(), document);
+            });
+        }
+        return accepted;
+    }
+}

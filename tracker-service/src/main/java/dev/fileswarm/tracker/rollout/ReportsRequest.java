@@ -1,0 +1,87 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.shared.PeerName;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.validator.constraints.CodePointLength;
+import org.jspecify.annotations.Nullable;
+
+/** A subscriber's states. */
+record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item> items) {
+    static final int MAX_ITEMS = 100;
+    static final int MAX_REASON_LENGTH = 2_000;
+
+    /** The largest integer that JSON numbers represent exactly. */
+    static final long MAX_INTEGER = (1L << 53) - 1;
+
+    @Schema(name = "ReportRequest")
+    record Item(
+            @NotNull String owner,
+            @NotNull String name,
+            @NotNull String tag,
+
+            @NotNull @Min(0) @Max(MAX_INTEGER) @Schema(description = "The counter of the assignment's move.")
+            Long counter,
+
+            @NotNull @Min(0) @Max(Integer.MAX_VALUE) @Schema(description = "The assignment's attempt.")
+            Integer attempt,
+
+            @NotNull
+            @Pattern(
+                    regexp = SubscriberState.REPORTABLE,
+                    message = "must be waiting, downloading, staged, live or failed")
+            String state,
+
+            @Min(0) @Max(MAX_INTEGER) @Schema(description = "The version that the subscriber runs.") @Nullable
+            Long liveVersion,
+
+            @Min(0) @Max(MAX_INTEGER) @Nullable Long bytesDone,
+            @Min(0) @Max(MAX_INTEGER) @Nullable Long bytesTotal,
+            @Min(0) @Max(MAX_INTEGER) @Nullable Long bytesPerSecond,
+
+            @Min(0) @Max(MAX_INTEGER) @Schema(description = "The bytes that came over the network.") @Nullable
+            Long bytesReceived,
+
+            @CodePointLength(
+                    max = MAX_REASON_LENGTH,
+                    message = "must have at most " + MAX_REASON_LENGTH + " characters")
+            @Schema(
+                    maxLength = MAX_REASON_LENGTH,
+                    description = "Control characters other than line feed and tab are replaced by U+FFFD.")
+            @Nullable
+            String reason) {
+
+        Report report() {
+            // A reason quotes a hook's output. Refusing it for a stray byte would hide the failure.
+            String printable = reason == null ? null : reason.replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]", "\uFFFD");
+            return new Report(
+                    counter,
+                    attempt,
+                    SubscriberState.parse(state),
+                    liveVersion,
+                    bytesDone,
+                    bytesTotal,
+                    bytesPerSecond,
+                    bytesReceived,
+                    printable);
+        }
+    }
+
+    /** Of two items about one tag, the later wins. */
+    Map<TagId, Report> reports() {
+        return items.stream()
+                .collect(Collectors.toMap(
+                        item -> TagId.of(PeerName.of(item.owner()), item.name(), item.tag()),
+                        Item::report,
+                        (earlier, later) -> later));
+    }
+}

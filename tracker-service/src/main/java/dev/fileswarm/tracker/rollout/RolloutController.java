@@ -1,0 +1,142 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.artifact.TagLookup;
+import dev.fileswarm.tracker.artifact.WriteAccess;
+import dev.fileswarm.tracker.limit.Limits;
+import dev.fileswarm.tracker.limit.Rate;
+import dev.fileswarm.tracker.peer.Blocks;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.Fails;
+import dev.fileswarm.tracker.problem.ProblemException;
+import dev.fileswarm.tracker.shared.Caller;
+import dev.fileswarm.tracker.shared.Page;
+import dev.fileswarm.tracker.shared.PeerName;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** What a publisher does: it watches rollouts and retries them. */
+@Tag(name = RolloutController.SECTION, description = RolloutController.DESCRIPTION)
+@RestController
+@RequestMapping("/api/v1/rollouts")
+class RolloutController {
+    static final String SECTION = "rollouts";
+    static final String DESCRIPTION =
+            "Subscriptions to tags, and how far the subscribers have followed each tag's last move.";
+    static final String AFTER = "The 'next' of the previous page.";
+
+    private final RolloutQueries queries;
+    private final Reconciler reconciler;
+    private final TagLookup tags;
+    private final WriteAccess access;
+    private final Blocks blocks;
+    private final Limits limits;
+
+    RolloutController(
+            RolloutQueries queries,
+            Reconciler reconciler,
+            TagLookup tags,
+            WriteAccess access,
+            Blocks blocks,
+            Limits limits) {
+        this.queries = queries;
+        this.reconciler = reconciler;
+        this.tags = tags;
+        this.access = access;
+        this.blocks = blocks;
+        this.limits = limits;
+    }
+
+    @Operation(
+            operationId = "listRollouts",
+            summary = "List rollouts",
+            description = "By owner, name and tag. Without an owner or a name, only those that have subscribers."
+                    + " A short page need not be the last: follow 'next' until it is null.")
+    @GetMapping
+    Page<RolloutView> list(
+            @RequestParam(required = false) @Nullable PeerName owner,
+            @Parameter(description = "An artifact's whole name. Case matters.")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String name,
+            @RequestParam(required = false)
+                    @Pattern(regexp = "running|complete|failed", message = "must be running, complete or failed")
+                    @Nullable
+                    String status,
+            @Parameter(description = AFTER) @RequestParam(required = false) @Nullable String after,
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            Caller caller) {
+        if (name != null) ArtifactId.requireValidName(name);
+        RolloutView.Status wanted = status == null ? null : RolloutView.Status.parse(status);
+        return queries.list(new RolloutQueries.Filter(owner, name, wanted), after, limit, blocks.sightOf(caller));
+    }
+
+    @Operation(
+            operationId = "getRollout",
+            summary = "Get a tag's rollout",
+            description = "Every tag has one, even without subscribers.")
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
+    @GetMapping("/{owner}/{name}/{tag}")
+    RolloutView get(@PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
+        return queries.get(TagId.of(owner, name, tag), blocks.sightOf(caller));
+    }
+
+    @Operation(
+            operationId = "listRolloutSubscribers",
+            summary = "List a rollout's subscribers",
+            description = "By name.")
+    @Fails({ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
+    @GetMapping("/{owner}/{name}/{tag}/subscribers")
+    Page<SubscriberView> subscribers(
+            @PathVariable PeerName owner,
+            @PathVariable String name,
+            @PathVariable String tag,
+            @RequestParam(required = false)
+                    @Pattern(
+                            regexp = "offline|" + SubscriberState.REPORTABLE,
+                            message = "must be offline, waiting, downloading, staged, live or failed")
+                    @Nullable
+                    String state,
+            @Parameter(description = AFTER) @RequestParam(required = false) @Nullable String after,
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            Caller caller) {
+        SubscriberState wanted = state == null ? null : SubscriberState.parse(state);
+        return queries.subscribers(TagId.of(owner, name, tag), wanted, after, limit, blocks.sightOf(caller));
+    }
+
+    @Operation(
+            operationId = "retryRollout",
+            summary = "Retry a rollout",
+            description =
+                    "For the owner, writers and operators. Starts the next attempt: failed subscribers try again, and a"
+                            + " halted rollout returns to the phase in which it halted.")
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.NOT_ALLOWED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
+    @PostMapping("/{owner}/{name}/{tag}/retry")
+    RolloutView retry(
+            @PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
+        TagId id = TagId.of(owner, name, tag);
+        if (!caller.operator() && !access.mayWrite(caller, id.artifact())) {
+            throw new ProblemException(
+                    ErrorCode.NOT_ALLOWED,
+                    "Only '" + owner + "', the artifact's writers and operators can retry a rollout of " + id.artifact()
+                            + ".");
+        }
+        caller.peer().ifPresent(peer -> limits.take(Rate.PUBLISHES_PER_PEER, peer.key()));
+        return reconciler
+                .retry(id)
+                .flatMap(rollout -> queries.view(rollout, blocks.sightOf(caller)))
+                .orElseThrow(() -> tags.notFound(id));
+    }
+}

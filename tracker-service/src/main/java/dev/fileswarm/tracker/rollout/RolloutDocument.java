@@ -1,0 +1,58 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.CurrentTag;
+import dev.fileswarm.tracker.artifact.TagId;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.annotation.Id;
+import org.springframework.data.mongodb.core.mapping.Document;
+
+/**
+ * The stored record of a tag's last rollout.
+ *
+ * @param id see {@link TagId#key}
+ * @param counter the counter of the tag move
+ * @param revision the number of updates since that move
+ * @param required the subscribers that were online at the start, in lower case
+ */
+@Document(RolloutStore.ROLLOUTS)
+record RolloutDocument(
+        @Id String id,
+        long counter,
+        long revision,
+        Instant startedAt,
+        List<String> required,
+        Phase phase,
+        @Nullable Phase haltedIn,
+        int attempt,
+        List<String> canaries) {
+
+    static RolloutDocument start(CurrentTag tag, List<Subscriber> subscribers, Instant now) {
+        List<String> online = subscribers.stream()
+                .filter(subscriber -> subscriber.peer().online())
+                .map(Subscriber::key)
+                .toList();
+        Phase first = RolloutState.start(tag.strategy()).phase();
+        return new RolloutDocument(tag.id().key(), tag.counter(), 0, now, online, first, null, 0, List.of());
+    }
+
+    RolloutState state() {
+        return new RolloutState(phase, haltedIn, attempt, canaries);
+    }
+
+    /** The next revision, or this one if the state is the same. */
+    RolloutDocument with(RolloutState next) {
+        if (next.equals(state())) return this;
+        return new RolloutDocument(
+                id,
+                counter,
+                revision + 1,
+                startedAt,
+                required,
+                next.phase(),
+                next.haltedIn(),
+                next.attempt(),
+                next.canaries());
+    }
+}

@@ -1,0 +1,90 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.artifact.TagLookup;
+import dev.fileswarm.tracker.peer.Blocks;
+import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Service;
+
+/** Looks up the data of rollout events for the peers that read them. */
+@Service
+public class RolloutLookup {
+    /** Up to this many readers are looked up by name, so that one stream's replay does not read all subscribers of a tag. */
+    private static final int FEW_READERS = 20;
+
+    private final Assignments assignments;
+    private final RolloutQueries queries;
+    private final Reconciler reconciler;
+    private final SubscriptionStore subscriptions;
+    private final TagLookup tags;
+    private final Blocks blocks;
+
+    RolloutLookup(
+            Assignments assignments,
+            RolloutQueries queries,
+            Reconciler reconciler,
+            SubscriptionStore subscriptions,
+            TagLookup tags,
+            Blocks blocks) {
+        this.assignments = assignments;
+        this.queries = queries;
+        this.reconciler = reconciler;
+        this.subscriptions = subscriptions;
+        this.tags = tags;
+        this.blocks = blocks;
+    }
+
+    /** The current assignment of each reader that subscribes to the tag. Empty if the tag does not exist. */
+    public Map<PeerName, AssignmentView> assignments(TagId tag, Set<PeerName> readers) {
+        List<PeerName> subscribers = subscribersAmong(readers, tag);
+        if (subscribers.isEmpty()) return Map.of();
+        Map<PeerName, AssignmentView> views = new HashMap<>();
+        assignments
+                .find(tag)
+                .ifPresent(assignment -> blocks.sightsOf(subscribers)
+                        .forEach((reader, sight) -> views.put(reader, assignments.view(assignment, reader, sight))));
+        return views;
+    }
+
+    /** The current rollout as each reader sees it. Empty if the tag does not exist. */
+    public Map<PeerName, RolloutView> rollout(TagId tag, Set<PeerName> readers) {
+        Map<PeerName, RolloutView> views = new HashMap<>();
+        Map<Sight, Optional<RolloutView>> bySight = new HashMap<>();
+        reconciler
+                .reconcile(tag)
+                .ifPresent(rollout -> blocks.sightsOf(readers)
+                        .forEach((reader, sight) -> bySight.computeIfAbsent(sight, same -> queries.view(rollout, same))
+                                .ifPresent(view -> views.put(reader, view))));
+        return views;
+    }
+
+    /** The current rollouts of all tags of these artifacts, as one reader sees them. */
+    public List<RolloutView> rollouts(Collection<ArtifactId> artifacts, PeerName reader) {
+        return tags.ofArtifacts(artifacts).stream()
+                .sorted(SubscribedTags.BY_KEY)
+                .flatMap(tag -> rollout(tag.id(), Set.of(reader)).values().stream())
+                .toList();
+    }
+
+    private List<PeerName> subscribersAmong(Set<PeerName> readers, TagId tag) {
+        if (readers.size() <= FEW_READERS) {
+            return subscriptions.ofPeers(readers).stream()
+                    .filter(set -> set.covers(tag))
+                    .map(SubscriptionsDocument::peer)
+                    .toList();
+        }
+        return subscriptions.membersCovering(tag).stream()
+                .map(Membership::nameIn)
+                .filter(readers::contains)
+                .toList();
+    }
+}

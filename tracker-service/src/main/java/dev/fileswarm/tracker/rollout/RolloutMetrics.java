@@ -1,0 +1,75 @@
+package dev.fileswarm.tracker.rollout;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
+
+/** The metrics of rollouts. Labels are phases and states only, so the number of series is fixed. */
+@Component
+class RolloutMetrics {
+    private final MeterRegistry registry;
+
+    RolloutMetrics(
+            MeterRegistry registry, SubscriptionStore subscriptions, RolloutStore rollouts, ReportStore reports) {
+        this.registry = registry;
+        gauge("fileswarm.subscribers", subscriptions::estimatedCount)
+                .description("Peers that have at least one subscription")
+                .register(registry);
+        for (Phase phase : Phase.values()) {
+            gauge("fileswarm.rollouts", () -> rollouts.countIn(phase))
+                    .description("Tags by the phase of their last rollout")
+                    .tag("phase", label(phase))
+                    .register(registry);
+            transitions(phase);
+        }
+        for (SubscriberState state : EnumSet.complementOf(EnumSet.of(SubscriberState.OFFLINE))) {
+            gauge("fileswarm.subscriber.states", () -> reports.countIn(state))
+                    .description("Pairs of subscriber and tag by the last reported state")
+                    .tag("state", label(state))
+                    .register(registry);
+            transitions(state);
+        }
+    }
+
+    void entered(Phase phase) {
+        transitions(phase).increment();
+    }
+
+    void reported(SubscriberState state) {
+        transitions(state).increment();
+    }
+
+    private Counter transitions(Phase phase) {
+        return Counter.builder("fileswarm.rollout.transitions")
+                .description("Rollouts that this tracker moved into a phase")
+                .tag("phase", label(phase))
+                .register(registry);
+    }
+
+    private Counter transitions(SubscriberState state) {
+        return Counter.builder("fileswarm.subscriber.transitions")
+                .description("Changes of state that subscribers reported to this tracker")
+                .tag("state", label(state))
+                .register(registry);
+    }
+
+    /** A gauge that is NaN while the store is unreachable. */
+    private static Gauge.Builder<Supplier<Number>> gauge(String name, LongSupplier count) {
+        return Gauge.builder(name, () -> {
+            try {
+                return count.getAsLong();
+            } catch (RuntimeException e) {
+                return Double.NaN;
+            }
+        });
+    }
+
+    private static String label(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}

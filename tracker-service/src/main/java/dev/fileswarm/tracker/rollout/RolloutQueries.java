@@ -1,0 +1,95 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.CurrentTag;
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.artifact.TagLookup;
+import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.shared.Cursor;
+import dev.fileswarm.tracker.shared.Page;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Answers questions about rollouts. Every answer reconciles the rollouts that it shows. */
+@Component
+class RolloutQueries {
+    /** Bounds the work for a page whose status filter matches few rollouts. */
+    private static final int MAX_SCANNED = Page.MAX_LIMIT;
+
+    private final Reconciler reconciler;
+    private final TagLookup tags;
+    private final SubscribedTags subscribedTags;
+    private final SubscriptionStore subscriptions;
+
+    /** Selects rollouts. With neither an owner nor a name, only those that have subscribers match. */
+    record Filter(@Nullable PeerName owner, @Nullable String name, RolloutView.@Nullable Status status) {}
+
+    RolloutQueries(
+            Reconciler reconciler, TagLookup tags, SubscribedTags subscribedTags, SubscriptionStore subscriptions) {
+        this.reconciler = reconciler;
+        this.tags = tags;
+        this.subscribedTags = subscribedTags;
+        this.subscriptions = subscriptions;
+    }
+
+    RolloutView get(TagId id, Sight sight) {
+        return reconciler.reconcile(id).flatMap(rollout -> view(rollout, sight)).orElseThrow(() -> tags.notFound(id));
+    }
+
+    /** By {@link TagId#key}. */
+    Page<RolloutView> list(Filter filter, @Nullable String after, int limit, Sight sight) {
+        String previous = Objects.requireNonNullElse(Cursor.ROLLOUTS.key(after), "");
+        List<TagId> remaining = candidates(filter).stream()
+                .map(CurrentTag::id)
+                .filter(id -> id.key().compareTo(previous) > 0)
+                .sorted(Comparator.comparing(TagId::key))
+                .toList();
+        List<RolloutView> items = new ArrayList<>();
+        int scanned = 0;
+        while (scanned < Math.min(remaining.size(), MAX_SCANNED) && items.size() < limit) {
+            reconciler
+                    .reconcile(remaining.get(scanned++))
+                    .flatMap(rollout -> view(rollout, sight))
+                    .filter(view -> filter.status() == null || view.status() == filter.status())
+                    .ifPresent(items::add);
+        }
+        return new Page<>(
+                items,
+                scanned < remaining.size()
+                        ? Cursor.ROLLOUTS.behind(remaining.get(scanned - 1).key())
+                        : null);
+    }
+
+    /** By name. */
+    Page<SubscriberView> subscribers(
+            TagId id, @Nullable SubscriberState state, @Nullable String after, int limit, Sight sight) {
+        String previous = Objects.requireNonNullElse(Cursor.SUBSCRIBERS.key(after), "");
+        List<SubscriberView> matching =
+                reconciler.reconcile(id).orElseThrow(() -> tags.notFound(id)).subscriberViews(sight).stream()
+                        .filter(view -> (state == null || view.state() == state)
+                                && view.key().compareTo(previous) > 0)
+                        .limit(limit + 1L)
+                        .toList();
+        return Page.cut(matching, limit, view -> Cursor.SUBSCRIBERS.behind(view.key()));
+    }
+
+    /** Empty if the rollout's version was removed after it was read. */
+    Optional<RolloutView> view(Rollout rollout, Sight sight) {
+        return tags.view(rollout.tag(), sight)
+                .map(move -> RolloutView.of(rollout, move.version(), rollout.subscriberViews(sight)));
+    }
+
+    private List<CurrentTag> candidates(Filter filter) {
+        PeerName owner = filter.owner();
+        String name = filter.name();
+        if (name != null)
+            return owner == null ? tags.ofName(name) : tags.ofArtifacts(List.of(new ArtifactId(owner, name)));
+        return owner == null ? subscribedTags.of(subscriptions.distinct()) : tags.ofOwners(List.of(owner));
+    }
+}

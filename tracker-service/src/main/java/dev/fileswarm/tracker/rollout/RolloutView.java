@@ -1,0 +1,130 @@
+package dev.fileswarm.tracker.rollout;
+
+import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.fileswarm.tracker.artifact.Strategy;
+import dev.fileswarm.tracker.artifact.VersionView;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** A rollout's phase and totals. */
+@Schema(name = "Rollout", description = "The last move of a tag, and how far its subscribers have followed it.")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RolloutView(
+        @Schema(requiredMode = REQUIRED, example = "ann") String owner,
+        @Schema(requiredMode = REQUIRED, example = "model") String name,
+        @Schema(requiredMode = REQUIRED, example = "latest") String tag,
+
+        @Schema(requiredMode = REQUIRED, description = "The counter of the tag move, which identifies the rollout.")
+        long counter,
+
+        @Schema(requiredMode = REQUIRED, description = "The version's number.")
+        long version,
+
+        @Schema(description = "The version that the tag effectively had before.") @Nullable
+        Long previous,
+
+        @Schema(description = "How many subscribers switch first: N or P%.", example = "10%") @Nullable
+        String canary,
+
+        @Schema(requiredMode = REQUIRED, description = "Whether all stage the version before any switches.")
+        boolean together,
+
+        @Schema(requiredMode = REQUIRED) Phase phase,
+
+        @Schema(requiredMode = REQUIRED, description = "The number of retries.")
+        int attempt,
+
+        @Schema(requiredMode = REQUIRED) Instant startedAt,
+
+        @Schema(requiredMode = REQUIRED, description = "The sum of the version's file sizes in bytes.")
+        long size,
+
+        @Schema(requiredMode = REQUIRED, description = "Online peers that hold all of the version.")
+        int completeCopies,
+
+        @Schema(requiredMode = REQUIRED) int subscribers,
+        @Schema(requiredMode = REQUIRED) Counts counts,
+
+        @Schema(requiredMode = REQUIRED, description = "Subscribers that were online at the start and are not live.")
+        int pending,
+
+        @Schema(
+                requiredMode = REQUIRED,
+                description =
+                        "`failed` if halted or any subscriber has failed; else `complete` if released, one is live and none is pending.")
+        Status status) {
+
+    @Schema(name = "SubscriberCounts", description = "The number of subscribers in each state.")
+    record Counts(
+            @Schema(requiredMode = REQUIRED) int offline,
+            @Schema(requiredMode = REQUIRED) int waiting,
+            @Schema(requiredMode = REQUIRED) int downloading,
+            @Schema(requiredMode = REQUIRED) int staged,
+            @Schema(requiredMode = REQUIRED) int live,
+            @Schema(requiredMode = REQUIRED) int failed) {
+
+        static Counts of(List<SubscriberView> all) {
+            ToIntFunction<SubscriberState> count = state ->
+                    (int) all.stream().filter(one -> one.state() == state).count();
+            return new Counts(
+                    count.applyAsInt(SubscriberState.OFFLINE),
+                    count.applyAsInt(SubscriberState.WAITING),
+                    count.applyAsInt(SubscriberState.DOWNLOADING),
+                    count.applyAsInt(SubscriberState.STAGED),
+                    count.applyAsInt(SubscriberState.LIVE),
+                    count.applyAsInt(SubscriberState.FAILED));
+        }
+    }
+
+    enum Status {
+        @JsonProperty("running")
+        RUNNING,
+        @JsonProperty("complete")
+        COMPLETE,
+        @JsonProperty("failed")
+        FAILED;
+
+        static Status parse(String text) {
+            return valueOf(text.toUpperCase(Locale.ROOT));
+        }
+
+        static Status of(Phase phase, Counts counts, int pending) {
+            if (phase == Phase.HALTED || counts.failed() > 0) return FAILED;
+            return phase == Phase.RELEASED && counts.live() > 0 && pending == 0 ? COMPLETE : RUNNING;
+        }
+    }
+
+    static RolloutView of(Rollout rollout, VersionView version, List<SubscriberView> subscribers) {
+        RolloutDocument document = rollout.document();
+        Strategy strategy = rollout.tag().strategy();
+        Counts counts = Counts.of(subscribers);
+        int pending = (int) subscribers.stream()
+                .filter(one -> one.required() && one.state() != SubscriberState.LIVE)
+                .count();
+        return new RolloutView(
+                version.owner(),
+                version.name(),
+                rollout.tag().id().name(),
+                document.counter(),
+                version.number(),
+                strategy.previous(),
+                strategy.canary(),
+                strategy.together(),
+                document.phase(),
+                document.attempt(),
+                document.startedAt(),
+                version.size(),
+                version.completeCopies(),
+                subscribers.size(),
+                counts,
+                pending,
+                Status.of(document.phase(), counts, pending));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.CurrentTag;
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.artifact.TagLookup;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Resolves subscriptions to the tags that exist. */
+@Component
+class SubscribedTags {
+    static final Comparator<CurrentTag> BY_KEY =
+            Comparator.comparing(tag -> tag.id().key());
+
+    private final TagLookup tags;
+
+    SubscribedTags(TagLookup tags) {
+        this.tags = tags;
+    }
+
+    /** Each covered tag once, by {@link TagId#key}. */
+    List<CurrentTag> of(Collection<Subscription> subscriptions) {
+        Set<String> keys = subscriptions.stream().map(Subscription::key).collect(Collectors.toSet());
+        Set<PeerName> wholeOwners = subscriptions.stream()
+                .filter(subscription -> subscription.name() == null)
+                .map(Subscription::owner)
+                .collect(Collectors.toSet());
+        List<ArtifactId> named = subscriptions.stream()
+                .filter(subscription -> !wholeOwners.contains(subscription.owner()))
+                .map(subscription -> new ArtifactId(subscription.owner(), Objects.requireNonNull(subscription.name())))
+                .toList();
+        return Stream.concat(tags.ofOwners(wholeOwners).stream(), tags.ofArtifacts(named).stream())
+                .filter(tag -> Subscription.keysCovering(tag.id()).stream().anyMatch(keys::contains))
+                .sorted(BY_KEY)
+                .toList();
+    }
+
+    List<CurrentTag> ofSets(Collection<SubscriptionsDocument> sets) {
+        return of(sets.stream()
+                .flatMap(set -> set.keys().stream())
+                .distinct()
+                .map(Subscription::parse)
+                .toList());
+    }
+
+    /** Those of the tags that exist. */
+    List<CurrentTag> existing(Collection<TagId> ids) {
+        Set<TagId> wanted = Set.copyOf(ids);
+        return tags.ofArtifacts(wanted.stream().map(TagId::artifact).toList()).stream()
+                .filter(tag -> wanted.contains(tag.id()))
+                .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.fileswarm.tracker.rollout;
+
+import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** One subscriber's part in a rollout. */
+@Schema(name = "Subscriber")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record SubscriberView(
+        @Schema(requiredMode = REQUIRED, example = "web-1") String peer,
+
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "An offline peer is `offline` unless it has reported `live` or `failed`.")
+        SubscriberState state,
+
+        @Schema(requiredMode = REQUIRED) boolean online,
+
+        @Schema(requiredMode = REQUIRED, description = "Whether it was online when the rollout started.")
+        boolean required,
+
+        @Schema(requiredMode = REQUIRED) boolean canary,
+
+        @Schema(description = "The version that it runs, which may be an earlier one.") @Nullable
+        Long liveVersion,
+
+        @Nullable Long bytesDone,
+        @Nullable Long bytesTotal,
+        @Nullable Long bytesPerSecond,
+
+        @Schema(description = "The bytes that came over the network.") @Nullable
+        Long bytesReceived,
+
+        @Schema(description = "Why it waits or has failed. Untrusted text, which may have line feeds.") @Nullable
+        String reason,
+
+        @Schema(description = "When its report last changed.") @Nullable
+        Instant updatedAt) {
+
+    static SubscriberView of(Subscriber subscriber, Report report, boolean required, boolean canary) {
+        boolean online = subscriber.peer().online();
+        ReportDocument stored = subscriber.stored();
+        return new SubscriberView(
+                subscriber.peer().name().text(),
+                online || report.state().isOutcome() ? report.state() : SubscriberState.OFFLINE,
+                online,
+                required,
+                canary,
+                report.liveVersion(),
+                report.bytesDone(),
+                report.bytesTotal(),
+                online ? report.bytesPerSecond() : null,
+                report.bytesReceived(),
+                report.reason(),
+                stored == null ? null : stored.updatedAt());
+    }
+
+    /** The name in lower case, by which lists are sorted. */
+    String key() {
+        return peer.toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.peer.Peers;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Joins a tag's subscriptions with presence and reports. */
+@Component
+class Subscribers {
+    private final SubscriptionStore subscriptions;
+    private final ReportStore reports;
+    private final Peers peers;
+
+    Subscribers(SubscriptionStore subscriptions, ReportStore reports, Peers peers) {
+        this.subscriptions = subscriptions;
+        this.reports = reports;
+        this.peers = peers;
+    }
+
+    /** The tag's subscribers, by name. */
+    List<Subscriber> of(TagId tag) {
+        Set<String> members = Set.copyOf(subscriptions.membersCovering(tag));
+        if (members.isEmpty()) return List.of();
+        Map<String, ReportDocument> reported =
+                reports.about(tag).stream().collect(Collectors.toMap(ReportDocument::member, Function.identity()));
+        return peers.recallAll(members.stream().map(Membership::nameIn).toList()).values().stream()
+                .filter(peer -> members.contains(Membership.of(peer).text()))
+                .map(peer ->
+                        new Subscriber(peer, reported.get(Membership.of(peer).text())))
+                .sorted(Comparator.comparing(Subscriber::key))
+                .toList();
+    }
+}

@@ -1,0 +1,112 @@
+package dev.fileswarm.tracker.rollout;
+
+import static org.springframework.data.mongodb.core.query.Criteria.where;
+
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Projections;
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.tracker.store.OneAnswer;
+import dev.fileswarm.tracker.store.Plain;
+import dev.fileswarm.tracker.store.StoreIndexes;
+import dev.fileswarm.tracker.store.Upsert;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Sort;
+import org.springframework.data.mongodb.core.MongoOperations;
+import org.springframework.data.mongodb.core.index.Index;
+import org.springframework.data.mongodb.core.query.Query;
+import org.springframework.stereotype.Repository;
+
+/** Reads and writes each peer's set of subscriptions. A peer without any has no document. */
+@Repository
+class SubscriptionStore implements StoreIndexes {
+    static final String SUBSCRIPTIONS = "subscriptions";
+
+    /** Sorts after every peer name. The embedded store uses its index only for a range with two ends. */
+    private static final String BEHIND_ALL_NAMES = "~";
+
+    private final MongoOperations mongo;
+
+    SubscriptionStore(MongoOperations mongo) {
+        this.mongo = mongo;
+    }
+
+    @Override
+    public List<On> indexes() {
+        return Stream.of("keys", "owners")
+                .map(field -> StoreIndexes.on(SUBSCRIPTIONS, new Index(field, Sort.Direction.ASC)))
+                .toList();
+    }
+
+    List<SubscriptionsDocument> ofPeers(Collection<PeerName> peers) {
+        if (peers.isEmpty()) return List.of();
+        return Plain.find(
+                mongo,
+                SubscriptionsDocument.class,
+                Filters.in("_id", peers.stream().map(PeerName::key).distinct().toList()));
+    }
+
+    /** Leaves out what an earlier registration of a name left behind. */
+    Map<Membership, SubscriptionsDocument> ofMembers(Collection<Membership> members) {
+        Map<String, SubscriptionsDocument> found = ofPeers(
+                        members.stream().map(Membership::name).toList())
+                .stream()
+                .collect(Collectors.toMap(SubscriptionsDocument::member, Function.identity()));
+        return members.stream()
+                .distinct()
+                .filter(member -> found.containsKey(member.text()))
+                .collect(Collectors.toMap(Function.identity(), member -> found.get(member.text())));
+    }
+
+    /** The memberships whose subscriptions cover a tag, each once. */
+    List<String> membersCovering(TagId tag) {
+        return mongo.execute(
+                SUBSCRIPTIONS,
+                all -> all.find(Filters.in("keys", Subscription.keysCovering(tag)))
+                        .projection(Projections.include("member"))
+                        .map(found -> found.getString("member"))
+                        .into(new ArrayList<>()));
+    }
+
+    /** By peer, starting at the name {@code from}. With an owner, only the peers that follow it. */
+    List<SubscriptionsDocument> page(@Nullable PeerName owner, String from, int count) {
+        Query query = Query.query(where("id").gte(from).lt(BEHIND_ALL_NAMES));
+        if (owner != null) query.addCriteria(where("owners").is(owner.key()));
+        return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), SubscriptionsDocument.class);
+    }
+
+    /** Every subscription that at least one peer has. */
+    List<Subscription> distinct() {
+        return mongo.findDistinct(new Query(), "keys", SUBSCRIPTIONS, String.class).stream()
+                .map(Subscription::parse)
+                .toList();
+    }
+
+    List<String> members() {
+        return mongo.findDistinct(new Query(), "member", SUBSCRIPTIONS, String.class);
+    }
+
+    long estimatedCount() {
+        return mongo.estimatedCount(SUBSCRIPTIONS);
+    }
+
+    void save(SubscriptionsDocument set) {
+        if (set.items().isEmpty()) delete(set.member());
+        else Upsert.run(() -> mongo.save(set));
+    }
+
+    void delete(String member) {
+        mongo.execute(
+                SUBSCRIPTIONS,
+                all -> all.deleteOne(
+                        Filters.and(Filters.eq("_id", Membership.nameIn(member).key()), Filters.eq("member", member))));
+    }
+}

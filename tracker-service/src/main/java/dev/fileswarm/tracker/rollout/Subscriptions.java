@@ -1,0 +1,113 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.limit.Limits;
+import dev.fileswarm.tracker.limit.Quota;
+import dev.fileswarm.tracker.limit.Rate;
+import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.shared.Cursor;
+import dev.fileswarm.tracker.shared.Page;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Replaces and lists subscriptions. */
+@Component
+class Subscriptions {
+    private final SubscriptionStore store;
+    private final ReportStore reports;
+    private final PendingChanges pending;
+    private final Peers peers;
+    private final Limits limits;
+
+    /**
+     * Selects subscriptions. A field that is null matches everything.
+     *
+     * @param name also matches wildcard subscriptions, because they cover that artifact
+     */
+    record Filter(
+            @Nullable PeerName peer,
+            @Nullable PeerName owner,
+            @Nullable String name) {
+        boolean matches(Subscription subscription) {
+            return (owner == null || owner.equals(subscription.owner()))
+                    && (name == null || subscription.name() == null || name.equals(subscription.name()));
+        }
+    }
+
+    Subscriptions(SubscriptionStore store, ReportStore reports, PendingChanges pending, Peers peers, Limits limits) {
+        this.store = store;
+        this.reports = reports;
+        this.pending = pending;
+        this.peers = peers;
+        this.limits = limits;
+    }
+
+    void replace(Membership member, List<Subscription> wanted) {
+        limits.take(Rate.SUBSCRIBES_PER_PEER, member.name().key());
+        SubscriptionsDocument next = SubscriptionsDocument.of(member, wanted);
+        limits.require(Quota.SUBSCRIPTIONS_PER_PEER, next.items().size(), () -> 0);
+        store(member, next);
+    }
+
+    void removeAll(Membership member) {
+        store(member, SubscriptionsDocument.of(member, List.of()));
+    }
+
+    /** By peer, then by {@link Subscription#key}. */
+    Page<SubscriptionView> list(Filter filter, @Nullable String after, int limit, Sight sight) {
+        String previous = Objects.requireNonNullElse(Cursor.SUBSCRIPTIONS.key(after), "");
+        // The first set may have been listed completely, and one more item shows that a page follows.
+        int count = limit + 2;
+        List<SubscriptionsDocument> sets = filter.peer() == null
+                ? store.page(filter.owner(), previous.split(" ", 2)[0], count)
+                : store.ofPeers(List.of(filter.peer()));
+        Map<PeerName, PeerInfo> known =
+                peers.recallAll(sets.stream().map(SubscriptionsDocument::peer).toList());
+        List<Listed> listed = sets.stream()
+                .flatMap(set -> Stream.ofNullable(known.get(set.peer()))
+                        .filter(peer -> Membership.of(peer).text().equals(set.member()))
+                        .flatMap(peer -> set.subscriptions().stream().map(one -> new Listed(sight.see(peer), one))))
+                .filter(one ->
+                        filter.matches(one.subscription()) && one.position().compareTo(previous) > 0)
+                .limit(limit + 1L)
+                .toList();
+        Page<Listed> page = Page.cut(listed, limit, one -> Cursor.SUBSCRIPTIONS.behind(one.position()));
+        String next = page.next() == null && sets.size() == count
+                ? Cursor.SUBSCRIPTIONS.behind(sets.getLast().id() + " ~")
+                : page.next();
+        return new Page<>(page.items(), next).map(one -> SubscriptionView.of(one.peer(), one.subscription()));
+    }
+
+    private record Listed(PeerInfo peer, Subscription subscription) {
+        /** The space sorts below every character of a name, and a key starts below {@code ~}. */
+        String position() {
+            return peer.name().key() + " " + subscription.key();
+        }
+    }
+
+    private void store(Membership member, SubscriptionsDocument next) {
+        SubscriptionsDocument former =
+                store.ofMembers(List.of(member)).getOrDefault(member, SubscriptionsDocument.of(member, List.of()));
+        if (!next.equals(former)) {
+            store.save(next);
+            Set<Subscription> before = Set.copyOf(former.subscriptions());
+            Set<Subscription> now = Set.copyOf(next.subscriptions());
+            pending.subscriptionsChanged(Stream.concat(before.stream(), now.stream())
+                    .filter(one -> before.contains(one) != now.contains(one))
+                    .toList());
+        }
+        // Also for an unchanged set, which may repeat a request that was interrupted here.
+        reports.deleteAll(reports.ofMember(member.text()).stream()
+                .filter(report -> !next.covers(TagId.parse(report.rollout())))
+                .toList());
+    }
+}

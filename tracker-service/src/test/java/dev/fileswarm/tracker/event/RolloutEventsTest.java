@@ -1,0 +1,143 @@
+package dev.fileswarm.tracker.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestRollout;
+import dev.fileswarm.tracker.TestTracker;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** The {@code assignment} and {@code rollout} events. Changes go to one tracker, and streams are open at another. */
+class RolloutEventsTest {
+    private static final String MODEL = "model, large";
+
+    private final TestPeer ann = peer("ann");
+    private final TestPeer web = subscriber("web");
+
+    @Test
+    void only_subscribers_hear_of_a_move() {
+        TestPeer bystander = peer("bystander");
+        TestRollout.subscribe(bystander, ann.name() + "/other:latest").is(204);
+        try (EventClient subscribed = listen(web, "");
+                EventClient other = listen(bystander, "")) {
+            TestRollout.start(ann, MODEL, 1, Map.of());
+
+            assertThat(subscribed.await("assignment", event -> true).data())
+                    .isEqualTo(web.api().get("/api/v1/assignments").json().at("/items/0"));
+
+            // Events keep their order, so the bystander would have had the first move before this one.
+            TestRollout.start(ann, "other", 1, Map.of());
+            other.await("assignment", event -> true);
+            assertThat(other.all("assignment"))
+                    .map(event -> event.data().at("/move/version/name").asString())
+                    .containsOnly("other");
+            assertThat(subscribed.all("rollout")).isEmpty();
+        }
+    }
+
+    @Test
+    void a_subscriber_hears_of_each_phase_and_attempt() {
+        try (EventClient client = listen(web, "?topics=rollouts")) {
+            TestRollout rollout = TestRollout.start(ann, MODEL, 1, Map.of("together", "true"));
+            client.await("assignment", event -> event.text("phase").equals("staging"));
+
+            rollout.report(web, "failed");
+            client.await("assignment", event -> event.text("phase").equals("halted"));
+
+            rollout.retry(ann.api()).is(200);
+            client.await("assignment", event -> event.text("attempt").equals("1"));
+
+            rollout.report(web, "staged", "attempt", 1);
+            client.await("assignment", event -> event.text("maySwitch").equals("true"));
+        }
+    }
+
+    @Test
+    void a_resumed_stream_gets_the_assignment_that_it_missed() {
+        String cursor;
+        try (EventClient client = listen(web, "")) {
+            cursor = client.lastId();
+        }
+        try (EventClient watcher = listen(ann, watch())) {
+            TestRollout.start(ann, MODEL, 1, Map.of());
+            watcher.await("rollout", event -> event.text("tag").equals("latest"));
+        }
+
+        try (EventClient resumed = EventClient.open(TestTracker.sharedSibling().url(), web.token(), "", cursor)) {
+            assertThat(resumed.await("assignment", event -> true)
+                            .data()
+                            .at("/move/version/number")
+                            .asInt())
+                    .isEqualTo(1);
+        }
+    }
+
+    @Test
+    void a_watcher_gets_the_current_state_and_then_its_changes() {
+        TestPeer leaving = subscriber("leaving");
+        TestRollout rollout = TestRollout.start(ann, MODEL, 1, Map.of());
+        try (EventClient client = listen(peer("ci"), watch())) {
+            assertThat(client.await("rollout", event -> event.text("tag").equals("latest"))
+                            .data())
+                    .isEqualTo(rollout.read().json());
+
+            leaving.api().delete("/api/v1/sessions/current").is(204);
+            client.await("rollout", event -> event.data().at("/counts/offline").asInt() == 1);
+
+            TestRollout.start(ann, "unwatched", 1, Map.of());
+            rollout.report(web, "failed");
+            client.await("rollout", event -> event.text("status").equals("failed"));
+
+            assertThat(client.all("rollout")).map(event -> event.text("name")).containsOnly(MODEL);
+            assertThat(client.all("assignment")).isEmpty();
+        }
+    }
+
+    @Test
+    void a_watcher_learns_nothing_of_a_subscriber_that_blocked_it() {
+        TestPeer blocked = peer("blocked");
+        web.api().put("/api/v1/blocks/" + blocked.name()).is(201);
+        try (EventClient client = listen(blocked, watch())) {
+            TestRollout.start(ann, MODEL, 1, Map.of());
+
+            JsonNode counts = client.await("rollout", event -> event.text("tag").equals("latest"))
+                    .data()
+                    .path("counts");
+            assertThat(counts.path("offline").asInt()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void a_watch_must_name_an_artifact() {
+        for (String watch :
+                List.of("model", "ann/model:latest", "ann/", "/model", "ann/m" + "&watch=ann/m".repeat(100))) {
+            ann.api()
+                    .get("/api/v1/events?watch=" + watch)
+                    .isProblem(400, "validation-failed")
+                    .names("watch");
+        }
+    }
+
+    private String watch() {
+        return "?topics=rollouts&watch=" + URLEncoder.encode(ann.name() + "/" + MODEL, StandardCharsets.UTF_8);
+    }
+
+    private TestPeer subscriber(String name) {
+        TestPeer peer = peer(name);
+        TestRollout.subscribe(peer, ann.name() + "/" + MODEL + ":latest").is(204);
+        return peer;
+    }
+
+    private static TestPeer peer(String name) {
+        return TestPeer.registered(TestTracker.shared().api(), TestPeer.freshName(name));
+    }
+
+    private static EventClient listen(TestPeer peer, String query) {
+        return EventClient.open(TestTracker.sharedSibling().url(), peer.token(), query, null);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.fileswarm.tracker.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.tracker.artifact.Strategy;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The transitions of a rollout. A subscriber is written {@code name=state}, with a leading {@code -} if it is offline. */
+class RolloutStateTest {
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                               | together | canary | from     | canaries | subscribers                 | to       | canaries
+            staging waits for the first          | true     |        | STAGING  |          | -a=staged                   | STAGING  |
+            staging waits for the last           | true     |        | STAGING  |          | a=staged b=downloading      | STAGING  |
+            staging ignores the offline          | true     |        | STAGING  |          | a=staged b=live -c=waiting  | RELEASED |
+            any failure halts staging            | true     |        | STAGING  |          | a=staged -b=failed          | HALTED   |
+            staging leads to canaries            | true     | 1      | STAGING  |          | a=staged -b=staged          | CANARY   | a
+            live subscribers pass both gates     | true     | 1      | STAGING  |          | a=live                      | RELEASED | a
+            canary waits for the first           | false    | 1      | CANARY   |          | -a=waiting                  | CANARY   |
+            canary waits for all canaries        | false    | 2      | CANARY   | a b      | a=live b=staged c=staged    | CANARY   | a b
+            live canaries release                | false    | 2      | CANARY   | a b      | a=live -b=live c=waiting    | RELEASED | a b
+            a failed canary halts                | false    | 2      | CANARY   | a b      | a=live -b=failed c=staged   | HALTED   | a b
+            another failure does not             | false    | 1      | CANARY   | a        | a=staged b=failed           | CANARY   | a
+            an offline canary is replaced        | false    | 1      | CANARY   | a        | -a=staged b=staged          | CANARY   | b
+            an unsubscribed canary is replaced   | false    | 1      | CANARY   | a        | b=staged                    | CANARY   | b
+            a failed subscriber is not chosen    | false    | 1      | CANARY   | a        | -a=staged b=failed          | CANARY   |
+            a share that shrinks still replaces  | false    | 50%    | CANARY   | a b      | a=live -b=staged c=staged   | CANARY   | a c
+            too few subscribers are all canaries | false    | 5      | CANARY   |          | a=waiting b=waiting         | CANARY   | a b
+            a newcomer fills a free place        | false    | 2      | CANARY   | a        | a=staged b=waiting          | CANARY   | a b
+            a failure halts nothing once released| false    | 1      | RELEASED | a        | a=failed b=failed           | RELEASED | a
+            only a retry ends a halt             | false    | 1      | HALTED   | a        | a=live b=live               | HALTED   | a
+            """)
+    void advances(
+            String name,
+            boolean together,
+            String canary,
+            Phase from,
+            String chosen,
+            String subscribers,
+            Phase to,
+            String canaries) {
+        Strategy strategy = new Strategy(canary, together, null);
+        List<RolloutState.Participant> participants =
+                words(subscribers).stream().map(RolloutStateTest::participant).toList();
+
+        RolloutState next = new RolloutState(from, null, 0, words(chosen)).advance(strategy, participants);
+
+        assertThat(next.phase()).isEqualTo(to);
+        assertThat(next.canaries()).isEqualTo(words(canaries));
+        assertThat(next.advance(strategy, participants)).isEqualTo(next);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, , RELEASED", "false, 1, CANARY", "true, , STAGING", "true, 1, STAGING"})
+    void starts_at_the_first_gate(boolean together, String canary, Phase first) {
+        assertThat(RolloutState.start(new Strategy(canary, together, null)).phase())
+                .isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1%, 3, 1", "10%, 11, 2", "50%, 4, 2", "100%, 7, 7", "3, 1000, 3"})
+    void a_share_is_rounded_up(String canary, int subscribers, int expected) {
+        assertThat(canaries(canary, fleet(subscribers))).hasSize(expected);
+    }
+
+    @Test
+    void the_same_subscribers_go_first_each_time() {
+        List<RolloutState.Participant> fleet = fleet(50);
+
+        assertThat(canaries("3", fleet.reversed())).isEqualTo(canaries("3", fleet));
+        assertThat(canaries("10", fleet)).containsAll(canaries("3", fleet));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STAGING", "CANARY"})
+    void a_retry_returns_to_the_phase_that_halted(Phase gate) {
+        RolloutState halted = new RolloutState(gate, null, 0, List.of("a"))
+                .advance(new Strategy("1", true, null), List.of(participant("a=failed")));
+
+        assertThat(halted.maySwitch("a")).isFalse();
+        assertThat(halted.retry()).isEqualTo(new RolloutState(gate, null, 1, List.of("a")));
+    }
+
+    private static List<String> canaries(String canary, List<RolloutState.Participant> fleet) {
+        Strategy strategy = new Strategy(canary, false, null);
+        return RolloutState.start(strategy).advance(strategy, fleet).canaries();
+    }
+
+    private static List<RolloutState.Participant> fleet(int size) {
+        return IntStream.range(0, size)
+                .mapToObj(i -> participant("web" + i + "=waiting"))
+                .toList();
+    }
+
+    private static RolloutState.Participant participant(String text) {
+        String[] parts = text.replace("-", "").split("=", 2);
+        return new RolloutState.Participant(parts[0], !text.startsWith("-"), SubscriberState.parse(parts[1]));
+    }
+
+    private static List<String> words(String text) {
+        return text == null ? List.of() : List.of(text.split(" ", -1));
+    }
+}
