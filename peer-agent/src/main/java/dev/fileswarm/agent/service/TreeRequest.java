@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param include gitignore-style patterns of the paths to fetch; all paths if empty
  * @param exclude patterns of the paths to leave out
  * @param outsideLinks whether links that leave the tree are allowed
+ * @param hardLinks null unless the copy shares files with other versions
  */
 @NullMarked
 public record TreeRequest(
@@ -25,9 +27,17 @@ public record TreeRequest(
         @Nullable String cuts,
         List<String> include,
         List<String> exclude,
-        boolean outsideLinks) {
+        boolean outsideLinks,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable HardLinks hardLinks) {
     /** The attribute of a version that holds the content id of its cut list. */
     public static final String CUTS_ATTRIBUTE = "cuts";
+
+    /**
+     * Marks a copy whose files may be hard links.
+     *
+     * @param base the absolute path of the downloaded version whose unchanged files are linked; null for none
+     */
+    public record HardLinks(@Nullable String base) {}
 
     public TreeRequest {
         if (id == null || artifact == null) throw new IllegalArgumentException("a tree id and an artifact are needed");
@@ -46,7 +56,12 @@ public record TreeRequest(
                 version.attributes().get(CUTS_ATTRIBUTE),
                 include,
                 exclude,
-                outsideLinks);
+                outsideLinks,
+                null);
+    }
+
+    public TreeRequest withHardLinks(HardLinks links) {
+        return new TreeRequest(id, artifact, version, size, files, cuts, include, exclude, outsideLinks, links);
     }
 
     /** Such as {@code anna/model:v7}. */

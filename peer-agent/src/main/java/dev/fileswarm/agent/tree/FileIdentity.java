@@ -16,4 +16,18 @@ public record FileIdentity(long sizeBytes, long modifiedNanos, long changedNanos
     public static FileIdentity of(Path file, LinkOption... options) throws IOException {
         return FileStatus.of(file, options).identity();
     }
+
+    /** The identity to record for a file that gains and loses hard links, each of which changes its ctime. */
+    public FileIdentity withoutChangeTime() {
+        return new FileIdentity(sizeBytes, modifiedNanos, 0, inode);
+    }
+
+    public boolean hasChangeTime() {
+        return changedNanos != 0;
+    }
+
+    /** Whether a file that has the current identity is the one that was recorded with this. */
+    public boolean matches(FileIdentity current) {
+        return equals(hasChangeTime() ? current : current.withoutChangeTime());
+    }
 }

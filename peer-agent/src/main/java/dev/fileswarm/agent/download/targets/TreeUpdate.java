@@ -13,6 +13,7 @@ import dev.fileswarm.agent.tree.share.LeasedCopy;
 import dev.fileswarm.agent.tree.share.TreeCopy;
 import dev.fileswarm.agent.tree.staging.FormerVersion;
 import dev.fileswarm.agent.tree.staging.KeptFiles;
+import dev.fileswarm.agent.tree.staging.LinkPlan;
 import dev.fileswarm.agent.tree.staging.UntouchedFiles;
 import dev.fileswarm.agent.tree.staging.UpdatePlan;
 import java.io.IOException;
@@ -44,6 +45,11 @@ final class TreeUpdate implements AutoCloseable {
     private @Nullable UpdatePlan plan;
 
     private @Nullable LeasedCopy former;
+
+    /** Null unless a new target shares files with the copy of another version. */
+    private @Nullable LinkPlan links;
+
+    private @Nullable LeasedCopy linkBase;
     private boolean isUpToDate;
 
     TreeUpdate(TreeDownload download, TreeIndex index, HeldTrees heldTrees, HashProgress progress) {
@@ -57,7 +63,10 @@ final class TreeUpdate implements AutoCloseable {
     void examineTarget() throws AgentException, IOException, InterruptedException {
         Path target = download.request().target();
         boolean force = download.request().force();
-        if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) return;
+        if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            planLinks();
+            return;
+        }
         boolean hasRightKind = ExistingTarget.hasKindOf(index, target);
         Optional<LeasedCopy> recorded =
                 hasRightKind ? heldTrees.downloadedTo(target, download.tree().artifact()) : Optional.empty();
@@ -77,6 +86,19 @@ final class TreeUpdate implements AutoCloseable {
         } else {
             ExistingTarget.requireNoFolder(target);
         }
+    }
+
+    private void planLinks() throws IOException {
+        TreeRequest.HardLinks wanted = download.tree().hardLinks();
+        Path base = wanted == null || wanted.base() == null ? null : Path.of(wanted.base());
+        if (base == null || !Files.exists(base)) return;
+        LeasedCopy copy =
+                heldTrees.downloadedTo(base, download.tree().artifact()).orElse(null);
+        if (copy == null) return;
+        leases.add(copy);
+        linkBase = copy;
+        if (copy.index().isSingleFile() == index.isSingleFile())
+            links = LinkPlan.make(index, base, copy.asFormerVersion(download.id()));
     }
 
     /** Updating another part than was downloaded would leave files of two versions, of which only one can be recorded. */
@@ -107,6 +129,7 @@ final class TreeUpdate implements AutoCloseable {
     }
 
     UntouchedFiles untouched() {
+        if (links != null) return links.untouched();
         return plan == null ? UntouchedFiles.none() : plan.untouched();
     }
 
@@ -120,16 +143,23 @@ final class TreeUpdate implements AutoCloseable {
         return plan == null ? Optional.empty() : Optional.of(plan.edited()).filter(sample -> sample.count() > 0);
     }
 
+    private KeptFiles kept() {
+        if (links != null) return links.kept();
+        return plan == null ? KeptFiles.none(index, download.request().target()) : plan.kept();
+    }
+
     /** The map is valid until this object is closed. */
     ReuseMap findLocalData(CutListFetch cutList) throws IOException, InterruptedException {
-        KeptFiles kept = plan == null ? KeptFiles.none(index, download.request().target()) : plan.kept();
-        ReuseSearch search = new ReuseSearch(index, untouched().written(download.filter()), kept, progress);
+
+        ReuseSearch search = new ReuseSearch(index, untouched().written(download.filter()), kept(), progress);
         List<LeasedCopy> held = heldTrees.likeliestFor(download.tree().artifact());
         leases.addAll(held);
         held.forEach(search::findEqualFilesIn);
         if (plan != null) {
             search.addCandidates(plan.replacedLargeFiles());
             search.searchPaths(plan.equalAddedFiles());
+        } else if (linkBase != null) {
+            search.addChangedFilesOf(linkBase);
         } else if (!held.isEmpty()
                 && held.getFirst().record().artifact().equals(download.tree().artifact())) {
             search.addChangedFilesOf(held.getFirst());

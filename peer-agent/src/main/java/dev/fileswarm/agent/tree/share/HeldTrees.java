@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,11 +25,16 @@ public final class HeldTrees {
 
     /** The version of an artifact that was downloaded to a path. A pushed folder is the user's own, and never counts. */
     public Optional<LeasedCopy> downloadedTo(Path target, String artifact) throws IOException {
+        return downloadedTo(target, copy -> copy.artifact().equals(artifact));
+    }
+
+    /** The copy that was downloaded to a path, if its record meets a condition. */
+    public Optional<LeasedCopy> downloadedTo(Path target, Predicate<TreeCopy> condition) throws IOException {
         Path realTarget = target.toRealPath();
         return trees.served().stream()
                 .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
                         && tree.root().equals(realTarget)
-                        && tree.copy().artifact().equals(artifact))
+                        && condition.test(tree.copy()))
                 .max(Comparator.comparingInt(tree -> tree.copy().chunks().size()))
                 .flatMap(HeldTrees::lease);
     }

@@ -161,7 +161,11 @@ final class OpenCopy implements Closeable {
                 rejected.put(file.number(), identity);
                 return false;
             }
-            identities.put(file.number(), identity);
+            boolean isLinked = identities
+                    .get(file.number())
+                    .filter(recorded -> !recorded.hasChangeTime())
+                    .isPresent();
+            identities.put(file.number(), isLinked ? identity.withoutChangeTime() : identity);
             return true;
         } catch (IOException e) {
             return false;
@@ -169,7 +173,10 @@ final class OpenCopy implements Closeable {
     }
 
     private boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {
-        return identities.get(file.number()).filter(identity::equals).isPresent();
+        return identities
+                .get(file.number())
+                .filter(recorded -> recorded.matches(identity))
+                .isPresent();
     }
 
     private Path locate(TreeEntry.File file) throws IOException {

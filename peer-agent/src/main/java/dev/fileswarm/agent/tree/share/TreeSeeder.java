@@ -22,6 +22,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,9 +58,13 @@ public final class TreeSeeder {
 
     /** Stops serving a copy that was deleted from the target, which would claim chunks that the new download has yet to fetch. */
     public void forgetDeleted(Path target) {
+        if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) forget(target);
+    }
+
+    /** Stops serving the copy that was downloaded to the target. */
+    public void forget(Path target) {
         Path parent = target.getParent();
-        if (parent == null || Files.exists(target, LinkOption.NOFOLLOW_LINKS)) return;
-        trees.forgetDownloadsAt(realPath(parent).resolve(target.getFileName()));
+        if (parent != null) trees.forgetDownloadsAt(realPath(parent).resolve(target.getFileName()));
     }
 
     /** Serves a tree that has just been downloaded, without hashing it again. */
@@ -97,6 +102,7 @@ public final class TreeSeeder {
             if (cutList != null && Files.exists(cutList)) linkOrCopy(cutList, metadata.cuts());
             ChunkSet held = servableChunks(arrival);
             folder.writeManifest(hashes.fill(metadata));
+            if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             trees.add(
                     TreeCopy.downloaded(
                             arrival.request(),
@@ -123,6 +129,15 @@ public final class TreeSeeder {
             if (!filter.selects(file)) BodyRange.chunksOf(index.body(), file).forEach(held::remove);
         }
         return held;
+    }
+
+    private static void dropChangeTimes(TreeIndex index, TreeMetadata metadata) throws IOException {
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata.identities())) {
+            for (int number = 0; number < index.fileCount(); number++) {
+                Optional<FileIdentity> identity = identities.get(number);
+                if (identity.isPresent()) identities.put(number, identity.get().withoutChangeTime());
+            }
+        }
     }
 
     private static void recordIdentities(Arrival arrival, TreeMetadata metadata) throws IOException {

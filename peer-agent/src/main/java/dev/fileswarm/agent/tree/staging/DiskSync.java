@@ -2,7 +2,6 @@ package dev.fileswarm.agent.tree.staging;
 
 import dev.fileswarm.agent.hash.ParallelTasks;
 import dev.fileswarm.agent.store.PlainFiles;
-import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
@@ -34,7 +33,7 @@ public final class DiskSync {
             ParallelTasks.<TreeEntry>run("fsync", () -> entries.hasNext() ? entries.next() : null, () -> entry -> {
                 Path path = BodyRange.locate(index, root, entry);
                 switch (entry) {
-                    case TreeEntry.File _ -> fsync(path);
+                    case TreeEntry.File _ -> StagedFiles.sync(path);
                     case TreeEntry.Folder _ -> PlainFiles.forceFolder(path);
                     case TreeEntry.Link _ -> {} // synced with its folder
                 }
@@ -44,12 +43,6 @@ public final class DiskSync {
             throw (CancellationException) new CancellationException("interrupted").initCause(e);
         }
         if (!index.isSingleFile()) PlainFiles.forceFolder(root);
-    }
-
-    private static void fsync(Path file) throws IOException {
-        try (SteadyFile opened = SteadyFile.openForReading(file)) {
-            opened.force(true);
-        }
     }
 
     /** Linked on first use. Opens with {@code opendir}, since {@code open} is variadic and its flags vary by processor. */

@@ -26,7 +26,13 @@ final class KeptData {
         try (SteadyFile opened = SteadyFile.openForReading(path)) {
             opened.read(into, offset);
         }
-        if (FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS).changedNanos() > openedNanos) throw changed(path);
+        requireUnchanged(path);
+    }
+
+    FileIdentity requireUnchanged(Path path) throws IOException {
+        FileIdentity identity = FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS);
+        if (identity.changedNanos() > openedNanos) throw changed(path);
+        return identity;
     }
 
     /**

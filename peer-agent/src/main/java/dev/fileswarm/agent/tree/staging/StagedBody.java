@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.FileIdentity;
+import dev.fileswarm.agent.tree.FileIdentityTable;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
@@ -37,6 +38,10 @@ final class StagedBody {
     private final Path target;
     private final TreeIndex index;
     private final BitSet kept;
+
+    /** Whether the kept files are hard links in the staging folder, rather than files of the target. */
+    private final boolean areKeptLinked;
+
     private final PathFilter written;
     private final Spill spill;
     private final KeptData keptData;
@@ -55,6 +60,7 @@ final class StagedBody {
         this.target = target;
         this.index = index;
         this.kept = untouched.kept();
+        this.areKeptLinked = untouched.base() != null;
         this.written = untouched.written(selected);
         this.spill = new Spill(staging.spill());
         this.keptData = new KeptData(FileIdentity.of(staging.untouched()).changedNanos());
@@ -121,6 +127,14 @@ final class StagedBody {
         return true;
     }
 
+    /** Records the identities of the linked files, and fails if one has changed since it was linked. */
+    void recordLinkedFiles(FileIdentityTable identities) throws IOException {
+        for (TreeEntry.File file : index.files()) {
+            if (kept.get(file.number()))
+                identities.put(file.number(), keptData.requireUnchanged(BodyRange.locate(index, content, file)));
+        }
+    }
+
     /** Runs the move of the staged files, after which they are read from the target. */
     void moveToTarget(Exclusive move) throws IOException {
         whileIdle(() -> {
@@ -149,7 +163,11 @@ final class StagedBody {
                 @Override
                 public void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
                     if (kept.get(file.number()))
-                        access.kept(BodyRange.locate(index, target, file), file, fileOffset, part);
+                        access.kept(
+                                BodyRange.locate(index, areKeptLinked && !isAtTarget ? content : target, file),
+                                file,
+                                fileOffset,
+                                part);
                     else if (!written.selects(file)) access.other(file.bodyOffset() + fileOffset, part);
                     else
                         access.staged(

@@ -32,6 +32,12 @@ final class StagedFiles {
         }
     }
 
+    static void sync(Path path) throws IOException {
+        try (SteadyFile opened = SteadyFile.openForReading(path)) {
+            opened.force(true);
+        }
+    }
+
     private static SteadyFile openOrCreate(Path path, TreeEntry.File file) throws IOException {
         return SteadyFile.openOrCreate(path, file.isExecutable() ? EXECUTABLE : PLAIN);
     }

@@ -92,6 +92,8 @@ public final class StagedTree implements PartData {
             PathFilter written = untouched.written(selection.filter());
             Preflight.check(index, written, staging);
             staging.prepare(index, selection, written, heartbeat);
+            Path base = untouched.base();
+            if (planned != null && base != null) LinkPlan.apply(index, untouched.kept(), base, staging.content());
             untouched.save(staging.untouched());
             return new StagedTree(staging, target, selection, untouched, index);
         } catch (IOException | RuntimeException e) {
@@ -186,6 +188,7 @@ public final class StagedTree implements PartData {
                     }
                 }
             }
+            if (untouched.base() != null) body.recordLinkedFiles(identities);
         }
     }
 

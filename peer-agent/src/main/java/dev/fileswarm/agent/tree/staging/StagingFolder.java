@@ -16,16 +16,18 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The folder {@code .NAME.ID8.tree.part} beside the target, which only its owner can enter. It holds:
  *
  * <pre>
  * selection      the tree id on the first line, then a line for each pattern
- * untouched      in an update, the files that stay as they are in the target
+ * untouched      the files that stay as they are in the target, or are linked from another version
  * content        the selected files and folders; links are added last
  * block-hashes   the hashes of the body's blocks, as far as they were computed on arrival
  * identities     those of the files once they are complete
@@ -139,11 +141,14 @@ record StagingFolder(Path path, boolean isResumed) {
         }
     }
 
-    /** An interrupted {@link TreePlacement} leaves files that are also the user's, and must not be written through. */
+    /** An interrupted {@link TreePlacement} or an earlier {@link LinkPlan} leaves files that have other names, and must not be written through. */
     private void detach(Path staged) throws IOException {
         if (!Files.exists(staged, LinkOption.NOFOLLOW_LINKS)) return;
         if ((int) Files.getAttribute(staged, "unix:nlink", LinkOption.NOFOLLOW_LINKS) == 1) return;
-        Placement.replacing(Files.copy(staged, scratch()), staged);
+        Path copy = Files.copy(staged, scratch());
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(copy);
+        if (permissions.add(PosixFilePermission.OWNER_WRITE)) Files.setPosixFilePermissions(copy, permissions);
+        Placement.replacing(copy, staged);
     }
 
     private static String describe(TreeSelection selection) {

@@ -152,7 +152,7 @@ public final class UpdatePlan {
     }
 
     public UntouchedFiles untouched() {
-        return new UntouchedFiles(kept.numbers(), (BitSet) edited.clone());
+        return new UntouchedFiles(kept.numbers(), (BitSet) edited.clone(), null);
     }
 
     /** The large files that are about to be replaced or removed, and may share data with the new ones. */
