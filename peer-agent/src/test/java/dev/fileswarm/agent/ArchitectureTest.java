@@ -127,6 +127,7 @@ class ArchitectureTest {
             Map.entry(
                     "daemon",
                     Set.of(
+                            "subscription",
                             "service",
                             "people",
                             "offer",
@@ -147,6 +148,18 @@ class ArchitectureTest {
                             "time")),
             Map.entry("artifact", Set.of("service", "store", "tracker", "transfer", "model", "time")),
             Map.entry("hub", Set.of("tree.share", "tree.scan", "tree", "service", "store", "tracker", "model")),
+            Map.entry(
+                    "subscription",
+                    Set.of(
+                            "artifact",
+                            "download.job",
+                            "download.targets",
+                            "tree.share",
+                            "tree",
+                            "service",
+                            "store",
+                            "tracker",
+                            "model")),
             Map.entry("localapi", Set.of("service", "daemon", "store")),
             Map.entry("page", Set.of("localapi", "service", "time")),
             Map.entry("shell", Set.of()),
@@ -211,6 +224,7 @@ class ArchitectureTest {
             topic("search", "tree", "shell", "people"),
             topic("people", "shell"),
             topic("hub", "hub", "tree"),
+            topic("subscribe", "subscription"),
             topic("help"),
             topic("service"),
             topic("shell", "cli.command.download", "cli.command.people", "shell", "store"));

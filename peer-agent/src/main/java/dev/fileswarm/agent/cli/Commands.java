@@ -56,6 +56,9 @@ import dev.fileswarm.agent.cli.command.share.UntagCommand;
 import dev.fileswarm.agent.cli.command.share.VerifyCommand;
 import dev.fileswarm.agent.cli.command.share.WithdrawCommand;
 import dev.fileswarm.agent.cli.command.shell.ShellCommand;
+import dev.fileswarm.agent.cli.command.subscribe.SubscribeCommand;
+import dev.fileswarm.agent.cli.command.subscribe.SubscriptionsCommand;
+import dev.fileswarm.agent.cli.command.subscribe.UnsubscribeCommand;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import java.util.Collections;
 import java.util.List;
@@ -116,8 +119,11 @@ final class Commands {
             ShellCommand.class,
             StatusCommand.class,
             StopCommand.class,
+            SubscribeCommand.class,
+            SubscriptionsCommand.class,
             TagCommand.class,
             UnblockCommand.class,
+            UnsubscribeCommand.class,
             UntagCommand.class,
             UpdateCommand.class,
             VerifyCommand.class,

@@ -44,12 +44,15 @@ import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.SearchRequest;
 import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.subscription.Subscriptions;
+import dev.fileswarm.agent.subscription.TreeAccess;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.time.Timers;
 import dev.fileswarm.agent.tracker.Presence;
@@ -124,6 +127,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final LeftOffers leftOffers;
     private final JobManager jobs;
     private final StreamDownloads streams;
+    private final Subscriptions subscriptions;
     private final People people;
     private final BanList bans;
     private final ExtraAddresses extraAddresses;
@@ -198,9 +202,19 @@ public final class Agent implements AgentService, AutoCloseable {
                     indexes,
                     new TreeEstimates(indexes, heldTrees));
             this.streams = new StreamDownloads(transfers, indexes, store.resolve("streams"));
-            JobTargets targets = new JobTargets(unfinished, transfers, indexes, new TreeSeeder(treeLibrary), heldTrees);
+            TreeSeeder seeder = new TreeSeeder(treeLibrary);
+            JobTargets targets = new JobTargets(unfinished, transfers, indexes, seeder, heldTrees);
             this.jobs =
                     open(new JobManager(catalogue, targets, new FormerFiles(catalogue, unfinished), line, told::say));
+            TreeAccess treeAccess = new TreeAccess(jobs, indexes, heldTrees, seeder);
+            this.subscriptions = open(new Subscriptions(
+                    settings.home(),
+                    settings.subscriptions(),
+                    tracker.subscriptions(),
+                    artifacts,
+                    treeAccess,
+                    told::say));
+            people.forwardEventsTo(subscriptions);
             serveLeft();
             recheckLater(open(Timers.start("recheck shared files")), this::recheckFiles);
             recheckLater(open(Timers.start("recheck shared trees")), this::recheckTrees);
@@ -253,6 +267,7 @@ public final class Agent implements AgentService, AutoCloseable {
     /** From now on downloads outlive this agent; those that an earlier one was at are gone on with, and what they left is checked. */
     public void goOn() {
         jobs.becomeLongLived();
+        subscriptions.start();
         extraAddresses.start();
         serveLeft();
     }
@@ -267,7 +282,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     /** Whether others have left it something that nobody waits for: offers, or downloads that run. */
     public boolean isLeftWithMore() {
-        return leftOffers.areThere() || jobs.hasBackgroundWork();
+        return leftOffers.areThere() || jobs.hasBackgroundWork() || subscriptions.needsAgent();
     }
 
     /** Waits until somebody has asked it to stop. */
@@ -373,6 +388,11 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public TreesService trees() {
         return trees;
+    }
+
+    @Override
+    public SubscriptionsService subscriptions() {
+        return subscriptions;
     }
 
     @Override

@@ -2,9 +2,11 @@ package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.transfer.Compression;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param bind the address to listen on; empty for all
  * @param host what others reach it at, beside the address that the tracker sees; empty for nothing else
  * @param limits of what is sent and received, to begin with
+ * @param subscriptions those that the settings define
  * @param software name and version, told to other peers
  */
 public record AgentSettings(
@@ -30,6 +33,7 @@ public record AgentSettings(
         Optional<String> host,
         Limits limits,
         Compression compression,
+        List<Subscription> subscriptions,
         String software) {
     /** Held by the one process that is the agent of this home. */
     Path lockFile() {

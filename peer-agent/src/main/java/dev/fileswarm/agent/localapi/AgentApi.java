@@ -16,6 +16,7 @@ import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.SearchRequest;
 import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.TreesService;
 import java.io.IOException;
@@ -77,6 +78,7 @@ final class AgentApi implements AgentService {
         routes.add(STOP_UNLESS_NEEDED, () -> !hasClients.getAsBoolean() && agent.stopUnlessNeeded());
         DownloadsApi.serve(routes, agent.downloads());
         TreesApi.serve(routes, agent.trees());
+        SubscriptionsApi.serve(routes, agent.subscriptions());
         PeopleApi.serve(routes, agent.people());
     }
 
@@ -149,6 +151,11 @@ final class AgentApi implements AgentService {
     @Override
     public TreesService trees() {
         return new TreesApi(client);
+    }
+
+    @Override
+    public SubscriptionsService subscriptions() {
+        return new SubscriptionsApi(client);
     }
 
     @Override

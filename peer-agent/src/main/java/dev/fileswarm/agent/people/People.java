@@ -17,6 +17,7 @@ import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.time.Timers;
 import dev.fileswarm.agent.tracker.BroadcastAnswer;
 import dev.fileswarm.agent.tracker.EventFeed;
+import dev.fileswarm.agent.tracker.FeedListener;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.PeopleClient;
 import dev.fileswarm.agent.tracker.Presence;
@@ -50,6 +51,7 @@ public final class People implements PeopleService, AutoCloseable {
     private final InboxKeeper inbox;
     private final TrackerEvents events;
     private volatile EventFeed feed;
+    private volatile FeedListener otherListener = _ -> {};
 
     /** @param home where it finds and leaves the table of who offers what */
     public People(PeerName self, Path home, TrackerClient client, Catalogue catalogue, AgentLog told) {
@@ -98,9 +100,17 @@ public final class People implements PeopleService, AutoCloseable {
         client.tellRetriesTo(events);
         table.start();
         inbox.start();
-        feed = EventFeed.start(client, events);
+        feed = EventFeed.start(client, event -> {
+            events.on(event);
+            otherListener.on(event);
+        });
         events.openFeedBy(feed::wake);
         return talks::close;
+    }
+
+    /** Passes the tracker's events on from now on, since a session has only one stream. */
+    public void forwardEventsTo(FeedListener listener) {
+        otherListener = listener;
     }
 
     /** Asks the presence to look when the events end. */

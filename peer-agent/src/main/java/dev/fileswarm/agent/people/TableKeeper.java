@@ -133,6 +133,7 @@ final class TableKeeper implements AutoCloseable {
                     FeedEvent.Ended _,
                     FeedEvent.Resync _,
                     FeedEvent.MessageWaiting _,
+                    FeedEvent.Assigned _,
                     FeedEvent.Introduced _ -> false;
         };
     }
@@ -193,7 +194,7 @@ final class TableKeeper implements AutoCloseable {
             case FeedEvent.PeerOffline went -> table.wentOffline(went.name()).ifPresent(notices);
             case FeedEvent.OffersChanged changed -> table.changed(changed).ifPresent(notices);
             case FeedEvent.Ended _ -> isCurrent = false;
-            case FeedEvent.MessageWaiting _, FeedEvent.Introduced _ -> {}
+            case FeedEvent.MessageWaiting _, FeedEvent.Assigned _, FeedEvent.Introduced _ -> {}
         }
     }
 

@@ -51,6 +51,9 @@ public interface AgentService {
     /** Artifacts: folders and files with versions. */
     TreesService trees();
 
+    /** Folders that follow a tag. */
+    SubscriptionsService subscriptions();
+
     /** Notices, messages, blocks: what goes on between people. */
     PeopleService people();
 

@@ -43,6 +43,10 @@ public enum ErrorCode {
     HUB_UNAVAILABLE("hub-unavailable", Kind.FAILED),
     HUB_INVALID_ANSWER("hub-invalid-answer", Kind.FAILED),
 
+    SUBSCRIPTION_NOT_FOUND("subscription-not-found", Kind.NOT_FOUND),
+    SUBSCRIPTION_CONFLICT("subscription-conflict", Kind.FAILED),
+    ROLLOUTS_UNSUPPORTED("rollouts-unsupported", Kind.NOT_FOUND),
+
     FILE_NOT_FOUND("file-not-found", Kind.NOT_FOUND),
     FILE_UNREADABLE("file-unreadable", Kind.FAILED),
     FILE_CHANGED("file-changed", Kind.FAILED),

@@ -69,7 +69,7 @@ public final class PlainFiles {
     }
 
     /** As people read sizes, such as {@code 1.5 GiB}. */
-    static String size(long bytes) {
+    public static String size(long bytes) {
         if (bytes < 1 << 10) return Count.of(bytes, "byte");
         int power = (63 - Long.numberOfLeadingZeros(bytes)) / 10;
         double value = (double) bytes / (1L << 10 * power);

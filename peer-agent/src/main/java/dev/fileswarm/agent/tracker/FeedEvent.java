@@ -42,6 +42,9 @@ public sealed interface FeedEvent {
     /** Something waits in the inbox. */
     record MessageWaiting() implements FeedEvent {}
 
+    /** The assignment for one of this peer's subscriptions has changed. */
+    record Assigned() implements FeedEvent {}
+
     /** A peer asked where this one is. */
     record Introduced(PeerInfo from) implements FeedEvent {
         public Introduced {

@@ -87,6 +87,7 @@ final class FeedReader extends EventSourceListener {
                     case "peer-offline" -> FeedReader.<FeedEvent.PeerOffline>parse(data, OFFLINE);
                     case "offers" -> FeedReader.<FeedEvent.OffersChanged>parse(data, OFFERS);
                     case "message" -> new FeedEvent.MessageWaiting();
+                    case "assignment" -> new FeedEvent.Assigned();
                     case "introduction" -> FeedReader.<FeedEvent.Introduced>parse(data, INTRODUCED);
                     case "resync" -> new FeedEvent.Resync(reason(data));
                     case "goodbye" -> {

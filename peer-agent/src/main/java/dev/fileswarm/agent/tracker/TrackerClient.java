@@ -38,6 +38,7 @@ public final class TrackerClient implements AutoCloseable {
     private final TrackerHttp http;
     private final PeopleClient people = new PeopleClient(this);
     private final ArtifactClient artifacts = new ArtifactClient(this);
+    private final SubscriptionClient subscriptions = new SubscriptionClient(this);
     private final RolloutClient rollouts = new RolloutClient(this);
     private final EventCalls events;
     private final boolean usesProxy;
@@ -114,6 +115,10 @@ public final class TrackerClient implements AutoCloseable {
     /** Artifacts, their versions and their tags. */
     public ArtifactClient artifacts() {
         return artifacts;
+    }
+
+    public SubscriptionClient subscriptions() {
+        return subscriptions;
     }
 
     /** The rollouts of tags, and their subscribers' states. */

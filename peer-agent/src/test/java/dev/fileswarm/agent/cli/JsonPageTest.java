@@ -103,6 +103,16 @@ class JsonPageTest {
             check(anna, "push", model.toString(), "model:beta");
             check(anna, "diff", "model", "model:beta");
             check(anna, "tag", "model:beta", "latest");
+            tracker.assignments.release("anna/model");
+            check(
+                    anna,
+                    "subscribe",
+                    "anna/model",
+                    "--into",
+                    folder.resolve("srv").toString(),
+                    "--wait");
+            check(anna, "subscriptions");
+            check(anna, "unsubscribe", "anna/model");
             check(anna, "untag", "model:beta");
             check(anna, "rm", "model:v1");
             try (StandInHub hub = new StandInHub()) {

@@ -89,6 +89,7 @@ abstract class ProviderAndAgent {
                 Optional.empty(),
                 Limits.NONE,
                 Compression.AUTO,
+                List.of(),
                 "test");
         TrackerClient client = new TrackerClient(
                 List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (why, tries, of) -> {});

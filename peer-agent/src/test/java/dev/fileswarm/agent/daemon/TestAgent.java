@@ -51,6 +51,7 @@ final class TestAgent implements AutoCloseable {
                 Optional.empty(),
                 Limits.NONE,
                 Compression.AUTO,
+                List.of(),
                 "test");
         this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(lines::add));
         agent.awaitOnline(LONGEST);

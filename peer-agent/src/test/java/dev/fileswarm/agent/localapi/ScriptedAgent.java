@@ -16,6 +16,7 @@ import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.SearchRequest;
 import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.TreesService;
 import java.io.IOException;
@@ -128,6 +129,11 @@ public final class ScriptedAgent implements AgentService {
     @Override
     public DownloadsService downloads() {
         return downloads;
+    }
+
+    @Override
+    public SubscriptionsService subscriptions() {
+        return new ScriptedSubscriptions();
     }
 
     @Override

@@ -41,6 +41,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
 
     public final FakePeople people = new FakePeople(this::peer);
     public final FakeArtifacts artifacts = new FakeArtifacts(this::peer, this::completeCopies);
+    public final FakeAssignments assignments = new FakeAssignments(artifacts, people);
     private final MockWebServer server = new MockWebServer();
     private final Map<String, FakePeer> peers = new TreeMap<>();
     private final Map<String, String> tokens = new LinkedHashMap<>();
@@ -155,6 +156,11 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         peers.clear();
     }
 
+    /** Frees a name, as deregistering does. */
+    public synchronized void forget(String name) {
+        peers.values().remove(peer(name));
+    }
+
     public synchronized void ban(String name) {
         banned.add(name);
         tokens.clear();
@@ -253,6 +259,9 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
             case "POST artifacts" -> artifacts.publish(own(request, path.get(1)), path.get(2), body);
             case "PUT artifacts" -> artifacts.moveTag(own(request, path.get(1)), path, body);
             case "DELETE artifacts" -> artifacts.remove(own(request, path.get(1)), path, request.getUrl());
+            case "PUT subscriptions" -> assignments.subscribe(signedIn(request).name, body);
+            case "GET assignments" -> page(request.getUrl(), assignments.list());
+            case "POST subscriber-reports" -> assignments.report(body);
             case "GET messages" -> page(request.getUrl(), people.inbox(signedIn(request).name));
             case "POST messages" ->
                 last.equals("acknowledgements")

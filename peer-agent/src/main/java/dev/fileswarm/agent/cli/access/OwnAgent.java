@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.cli.home.BoundedLog;
 import dev.fileswarm.agent.cli.home.Config;
+import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.home.PortRange;
 import dev.fileswarm.agent.cli.home.SessionFile;
@@ -86,6 +87,7 @@ public final class OwnAgent {
                 config.text("host"),
                 limits.orConfigured(config),
                 config.choice("compression", Compression.class).orElse(Compression.AUTO),
+                ConfiguredSubscriptions.read(config, invocation.surroundings().userHome()),
                 "fileswarm " + Program.version());
     }
 

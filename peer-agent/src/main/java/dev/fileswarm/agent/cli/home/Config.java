@@ -36,7 +36,8 @@ public final class Config {
             "limit-up",
             "port-range",
             "proxy",
-            "compression"));
+            "compression",
+            ConfiguredSubscriptions.KEY));
 
     /** What a fresh identity takes over from the shared home. */
     private static final Set<String> SHARED_KEYS = Set.of("trackers", "tracker-id", "join-secret");
@@ -82,6 +83,28 @@ public final class Config {
                     default -> throw invalid(key, "expected a string in quotes, or an array of strings");
                 })
                 .orElse(List.of());
+    }
+
+    /** The tables of an array of tables, each written as {@code [[KEY]]}. */
+    @SuppressWarnings("unchecked") // the keys of a TOML table are strings
+    List<Map<String, Object>> tables(String key) {
+        Object value = value(key).orElse(List.of());
+        if (value instanceof List<?> list && list.stream().allMatch(Map.class::isInstance))
+            return (List<Map<String, Object>>) list;
+        throw invalid(key, "begin each entry with [[" + key + "]], in double brackets");
+    }
+
+    /** Names a table of an array for an error message, with its file and line. */
+    String locateTable(String key, int position) {
+        String table = "[[" + key + "]] in " + home.configFile();
+        try {
+            return table
+                    + TomlText.lineOfTable(TextFiles.read(home.configFile()), key, position)
+                            .map(line -> ", line " + line)
+                            .orElse("");
+        } catch (IOException e) {
+            return table; // the file has gone since it was read
+        }
     }
 
     public Optional<Integer> port(String key) {

@@ -70,6 +70,11 @@ record TomlStatement(int start, int line, List<Token> tokens) {
         open.clear();
     }
 
+    /** Whether it is a header such as {@code [[subscription]]}, after which keys belong to that table. */
+    boolean isTableHeader() {
+        return tokens.getFirst().text().equals("[");
+    }
+
     /** The offset behind the value. */
     int end() {
         return tokens.getLast().end();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
@@ -36,16 +37,28 @@ final class TomlText {
 
     /** The line on which a valid text first defines the key. */
     static Optional<Integer> lineOf(String text, String key) {
-        return find(text, key).map(TomlStatement::line);
+        return find(text, key).map(TomlStatement::line).or(() -> lineOfTable(text, key, 0));
     }
 
-    /** Replaces the value of a key, or adds the key at the end. The text must not have tables. */
+    /** The line of the header of a table in an array of tables. */
+    static Optional<Integer> lineOfTable(String text, String key, int position) {
+        return TomlStatement.split(text).stream()
+                .filter(statement ->
+                        statement.isTableHeader() && read(statement.in(text)).containsKey(key))
+                .skip(position)
+                .map(TomlStatement::line)
+                .findFirst();
+    }
+
+    /** Replaces the value of a key, or adds the key behind the other top-level keys. */
     static String set(String text, String key, Object value) {
         String newline = newline(text);
         TomlStatement old = find(text, key).orElse(null);
         if (old == null) {
-            boolean endsLine = text.isEmpty() || text.endsWith("\n");
-            return text + (endsLine ? "" : newline) + key + " = " + literal(value) + newline;
+            int end = topLevelEnd(text);
+            boolean endsLine = end == 0 || text.charAt(end - 1) == '\n';
+            return text.substring(0, end) + (endsLine ? "" : newline) + key + " = " + literal(value) + newline
+                    + text.substring(end);
         }
         if (value.equals(read(old.in(text)).get(key))) return text;
         TomlStatement.Token first = old.value().getFirst();
@@ -59,6 +72,19 @@ final class TomlText {
                 + text.substring(old.start(), first.start())
                 + literal(value)
                 + text.substring(old.end());
+    }
+
+    /** The offset behind the line of the last top-level value if tables follow, and otherwise the end of the text. */
+    private static int topLevelEnd(String text) {
+        if (TomlStatement.split(text).stream().noneMatch(TomlStatement::isTableHeader)) return text.length();
+        return topLevel(text)
+                .reduce((_, last) -> last)
+                .map(last -> text.indexOf('\n', last.end()) + 1)
+                .orElse(0);
+    }
+
+    private static Stream<TomlStatement> topLevel(String text) {
+        return TomlStatement.split(text).stream().takeWhile(statement -> !statement.isTableHeader());
     }
 
     /** Removes a key and its value, and keeps the comments in and behind it. */
@@ -128,7 +154,7 @@ final class TomlText {
     }
 
     private static Optional<TomlStatement> find(String text, String key) {
-        return TomlStatement.split(text).stream()
+        return topLevel(text)
                 .filter(statement -> read(statement.in(text)).containsKey(key))
                 .findFirst();
     }
@@ -143,6 +169,7 @@ final class TomlText {
         Map<String, Integer> defined = new HashMap<>();
         for (TomlStatement statement : TomlStatement.split(text)) {
             String where = "line " + statement.line() + ": ";
+            if (statement.isTableHeader()) defined.clear();
             try {
                 for (String key : read(statement.in(text)).keySet()) {
                     Integer first = defined.putIfAbsent(key, statement.line());

@@ -8,11 +8,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 enum CommandGroup {
     GET_STARTED("Get started", "tracker join register demo shell page doctor"),
-    SHARE("Share", "offer push import tag untag rm shares withdraw seed setdir id"),
+    SHARE("Share", "offer push import tag untag rm shares withdraw seed"),
+    ROLL_OUT("Roll out", "subscribe subscriptions unsubscribe rollout rollback writers"),
     FIND("Find", "list search ls versions diff search-file search-chunk"),
     DOWNLOAD("Download", "get downloads why pause resume cancel verify"),
-    PEOPLE("People", "who message broadcast inbox private block unblock blocks fingerprint"),
-    OPERATE("Operate", "status peer service stop limit update logout deregister paths store"),
+    PEOPLE("People", "who message broadcast inbox private block unblock blocks"),
+    OPERATE("Operate", "status peer service stop limit update logout deregister paths store setdir fingerprint id"),
     /** Takes every command that no other group lists. */
     OTHER("Other", "");
 

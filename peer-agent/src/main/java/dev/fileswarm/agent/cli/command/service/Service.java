@@ -62,6 +62,12 @@ final class Service {
         awaitAgent();
     }
 
+    /** Makes systemd read the unit again, and restarts the service if it is running. */
+    void applyUnitChange() throws IOException, InterruptedException {
+        systemctl.reload();
+        if (systemctl.isActive()) restart();
+    }
+
     /** Stops and disables the service, and returns whether it was installed. The home is kept. */
     boolean uninstall() throws IOException, InterruptedException {
         if (!isInstalled()) return false;

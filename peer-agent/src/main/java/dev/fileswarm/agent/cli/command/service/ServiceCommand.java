@@ -1,11 +1,8 @@
 package dev.fileswarm.agent.cli.command.service;
 
-import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.cli.process.GlobalOptions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -68,12 +65,8 @@ public final class ServiceCommand extends Command {
     private Service systemService(Installation installation) throws IOException, InterruptedException {
         SystemTools tools = new SystemTools(surroundings().environment());
         SystemAccount.requireUsable(tools, invocation().options());
-        GlobalOptions options = new GlobalOptions();
-        options.home = SystemAccount.HOME;
-        options.json = invocation().options().json;
-        options.quiet = invocation().options().quiet;
-        Unit unit = new SystemUnit(Path.of("/"), installation, Systemctl.ofSystem(tools, SystemAccount.UNIT));
-        return new Service(unit, new Invocation(surroundings(), options));
+        return SystemAccount.service(
+                tools, installation, surroundings(), invocation().options());
     }
 
     private ExitStatus report(Service.Status status) {

@@ -1,11 +1,14 @@
 package dev.fileswarm.agent.cli.command.service;
 
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.command.WritesFolder;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,22 +43,43 @@ public final class SystemAccount {
     /** Runs the command line again as the account, on this process's standard streams, and returns its exit status. */
     public static int execute(ParseResult parsed, GlobalOptions options, Surroundings surroundings) {
         try {
-            return run(parsed.originalArgs(), options, surroundings);
+            return run(parsed, options, surroundings);
         } catch (CommandFailure | IOException | InterruptedException e) {
             throw new ExecutionException(parsed.commandSpec().commandLine(), e.toString(), e);
         }
     }
 
-    private static int run(List<String> arguments, GlobalOptions options, Surroundings surroundings)
+    private static int run(ParseResult parsed, GlobalOptions options, Surroundings surroundings)
             throws IOException, InterruptedException {
         Installation installation = Installation.of(System.getProperties());
         SystemTools tools = new SystemTools(surroundings.environment());
         requireUsable(tools, options);
-        Process command = relay(tools, installation, arguments).inheritIO().start();
+        if (parsed.subcommand().commandSpec().userObject() instanceof WritesFolder writer) {
+            grant(writer.writtenFolder(), service(tools, installation, surroundings, options));
+        }
+        Process command =
+                relay(tools, installation, parsed.originalArgs()).inheritIO().start();
         // The command decides when to end. Ctrl-C reaches it from the terminal, and SIGTERM is forwarded.
         Thread forward = new Thread(() -> terminate(command), "stop the system account's command");
         Runtime.getRuntime().addShutdownHook(forward);
         return command.waitFor();
+    }
+
+    private static void grant(Path folder, Service service) throws IOException, InterruptedException {
+        UserPrincipal account =
+                folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(NAME);
+        if (new FolderGrant(Path.of("/"), account).grant(folder)) service.applyUnitChange();
+    }
+
+    /** Returns the machine's service. */
+    static Service service(
+            SystemTools tools, Installation installation, Surroundings surroundings, GlobalOptions given) {
+        GlobalOptions options = new GlobalOptions();
+        options.home = HOME;
+        options.json = given.json;
+        options.quiet = given.quiet;
+        Unit unit = new SystemUnit(Path.of("/"), installation, Systemctl.ofSystem(tools, UNIT));
+        return new Service(unit, new Invocation(surroundings, options));
     }
 
     /** Fails unless root asks, for the service's own home, on a machine that has the account. */

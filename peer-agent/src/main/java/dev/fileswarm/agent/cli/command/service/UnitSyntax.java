@@ -26,6 +26,11 @@ final class UnitSyntax {
         return "Environment=" + quote(name + "=" + value) + "\n";
     }
 
+    /** Returns a whole ReadWritePaths line. The dash lets the unit start after the folder has been deleted. */
+    static String writablePath(Path folder) {
+        return "ReadWritePaths=" + quote("-" + folder) + "\n";
+    }
+
     private static String quote(String text) {
         if (text.chars().anyMatch(Character::isISOControl)) throw unsupported(text, "a control character");
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%") + '"';

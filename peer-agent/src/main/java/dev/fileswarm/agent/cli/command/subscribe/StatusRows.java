@@ -1,0 +1,45 @@
+package dev.fileswarm.agent.cli.command.subscribe;
+
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The status of a subscribed artifact as JSON fields and as text. */
+final class StatusRows {
+    private StatusRows() {}
+
+    static Map<String, @Nullable Object> fields(SubscriptionStatus status) {
+        Subscription subscription = status.subscription();
+        SubscriberProgress progress = status.progress();
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("reference", subscription.reference());
+        fields.put("artifact", status.artifact());
+        fields.put("folder", status.folder());
+        fields.put("state", progress.state().toString());
+        fields.put("liveVersion", status.liveVersion());
+        fields.put("wantedVersion", status.wantedVersion());
+        fields.put("bytesDone", progress.bytesDone());
+        fields.put("bytesTotal", progress.bytesTotal());
+        fields.put("reason", progress.reason());
+        fields.put("keep", subscription.keep());
+        fields.put("maxSize", subscription.maxBytes());
+        fields.put("onUpdate", subscription.onUpdate());
+        fields.put("configured", status.configured());
+        return fields;
+    }
+
+    /** Such as {@code v7}, or {@code v6 -> v7} during an update. */
+    static String versions(SubscriptionStatus status) {
+        String live = status.liveVersion() == null ? "none" : "v" + status.liveVersion();
+        Long wanted = status.wantedVersion();
+        return wanted == null || wanted.equals(status.liveVersion()) ? live : live + " -> v" + wanted;
+    }
+
+    static String state(SubscriberProgress progress) {
+        boolean hasShare = progress.state() == SubscriberProgress.State.DOWNLOADING && progress.bytesTotal() > 0;
+        return progress.state() + (hasShare ? " " + 100 * progress.bytesDone() / progress.bytesTotal() + "%" : "");
+    }
+}

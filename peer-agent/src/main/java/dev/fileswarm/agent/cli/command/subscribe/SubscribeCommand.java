@@ -1,0 +1,133 @@
+package dev.fileswarm.agent.cli.command.subscribe;
+
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.WritesFolder;
+import dev.fileswarm.agent.cli.home.Tilde;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.cli.values.Times;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.service.SubscriptionsService;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Starts or changes a subscription. */
+@CommandLine.Command(
+        name = "subscribe",
+        description = "Keep a folder at the version that a tag points to",
+        footer = {
+            "",
+            "DIR/current links to the live version, and is switched by one rename. OWNER/* follows all of an owner's artifacts,"
+                    + " each in its own subfolder. Subscribing again changes the options, and retries after a failure.",
+            "",
+            "The hook gets FILESWARM_ARTIFACT, FILESWARM_TAG, FILESWARM_VERSION, FILESWARM_PREVIOUS_VERSION and FILESWARM_PATH."
+                    + " If it fails, the former version is restored.",
+            "",
+            "Examples:",
+            "  fileswarm subscribe anna/model --into /srv/model --wait",
+            "  fileswarm subscribe anna/app:stable --into app --on-update ./restart.sh",
+            "  fileswarm subscribe 'anna/*' --into /srv/archive --keep 20"
+        })
+public final class SubscribeCommand extends Command implements WritesFolder {
+    @Parameters(index = "0", paramLabel = "OWNER/NAME[:TAG]", description = "What to follow. It need not exist yet.")
+    String reference = "";
+
+    @Option(
+            names = "--into",
+            paramLabel = "DIR",
+            required = true,
+            description = "The folder for \"current\" and the versions.")
+    Path into = Path.of("");
+
+    @Option(
+            names = "--keep",
+            paramLabel = "N",
+            description = "Keep this many versions, including the current one (default: 2).")
+    int keep = Subscription.DEFAULT_KEEP;
+
+    @Option(names = "--max-size", paramLabel = "SIZE", description = "Refuse versions larger than this.")
+    @Nullable
+    String maxSize;
+
+    @Option(
+            names = "--on-update",
+            paramLabel = "COMMAND",
+            description = "Run this shell command in DIR after each switch.")
+    @Nullable
+    String onUpdate;
+
+    @Option(names = "--hook-timeout", paramLabel = "D", description = "Fail if the command takes longer (default: 5m).")
+    @Nullable
+    String hookTimeout;
+
+    @Option(names = "--outside-links", description = "Allow links that point outside the artifact.")
+    boolean outsideLinks;
+
+    @Option(names = "--wait", description = "Return once the version is live.")
+    boolean waits;
+
+    @Option(names = "--timeout", paramLabel = "D", description = "With --wait, fail after this long (default: 30m).")
+    @Nullable
+    String timeout;
+
+    @Override
+    public Path writtenFolder() {
+        return subscription().folderPath();
+    }
+
+    @Override
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        Subscription subscription = subscription();
+        Duration waitLimit = waitLimit();
+        SubscriptionsService subscriptions = agent().subscriptions();
+        subscriptions.subscribe(subscription);
+        output().done("subscribed to " + subscription.reference() + " in " + subscription.folder());
+
+        LiveWait wait = new LiveWait(subscriptions, subscription, output());
+        List<SubscriptionStatus> statuses = waits ? wait.await(waitLimit) : wait.statuses();
+        if (!waits && statuses.stream().allMatch(status -> status.wantedVersion() == null)) {
+            output().note(Objects.requireNonNullElse(
+                    statuses.getFirst().progress().reason(), "no version is known yet"));
+        }
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("reference", subscription.reference());
+        fields.put("folder", subscription.folder());
+        fields.put("artifacts", statuses.stream().map(StatusRows::fields).toList());
+        output().result(fields);
+        return ExitStatus.OK;
+    }
+
+    private Subscription subscription() {
+        Duration hookLimit =
+                hookTimeout == null ? Subscription.DEFAULT_HOOK_TIMEOUT : Times.parse("--hook-timeout", hookTimeout);
+        Long maxBytes = maxSize == null ? null : Sizes.parse(maxSize, "--max-size");
+        String folder =
+                surroundings().resolve(Tilde.expand(into, surroundings())).toString();
+        try {
+            return new Subscription(reference, folder, keep, maxBytes, onUpdate, hookLimit.toSeconds(), outsideLinks);
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage(
+                    String.valueOf(e.getMessage()),
+                    "for example: fileswarm subscribe anna/model:stable --into /srv/model");
+        }
+    }
+
+    private Duration waitLimit() {
+        if (timeout == null) return LiveWait.DEFAULT_TIMEOUT;
+        if (!waits)
+            throw CommandFailure.usage("--timeout needs --wait", "add --wait, or use --hook-timeout to limit the hook");
+        return Times.parse("--timeout", timeout);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.fileswarm.agent.cli.command.subscribe;
+
+import dev.fileswarm.agent.cli.access.HomeState;
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
+import dev.fileswarm.agent.cli.output.Table;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.subscription.SubscriptionList;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+
+/** Lists this machine's subscriptions. */
+@CommandLine.Command(
+        name = "subscriptions",
+        description = "List the subscriptions of this machine",
+        footer = {"", "Examples:", "  fileswarm subscriptions", "  fileswarm subscriptions --json"})
+public final class SubscriptionsCommand extends Command {
+    @Override
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        List<SubscriptionStatus> statuses =
+                HomeState.read(home(), agent -> agent.subscriptions().list(), _ -> onDisk());
+        Table table = new Table(output(), "subscription", "ARTIFACT", "STATE", "VERSION", "FOLDER");
+        for (SubscriptionStatus status : statuses) {
+            table.add(
+                    StatusRows.fields(status),
+                    status.artifact(),
+                    StatusRows.state(status.progress()),
+                    StatusRows.versions(status),
+                    status.folder());
+        }
+        table.print("no subscriptions");
+        for (SubscriptionStatus status : statuses) {
+            String reason = status.progress().reason();
+            if (reason != null && !output().isJson()) output().note(status.artifact() + ": " + reason);
+        }
+        output().result(Map.of("count", statuses.size()));
+        return ExitStatus.OK;
+    }
+
+    private List<SubscriptionStatus> onDisk() throws AgentException, IOException {
+        return SubscriptionList.load(
+                        home().folder(),
+                        ConfiguredSubscriptions.read(config(), surroundings().userHome()))
+                .statusesOnDisk();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.fileswarm.agent.cli.home;
+
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.values.NearestWord;
+import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.cli.values.Times;
+import dev.fileswarm.agent.service.Subscription;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads the {@code [[subscription]]} tables of the settings, whose keys are the options of {@code subscribe}. */
+@NullMarked
+public final class ConfiguredSubscriptions {
+    static final String KEY = "subscription";
+
+    private static final List<String> KEYS =
+            List.of("artifact", "into", "keep", "max-size", "on-update", "hook-timeout", "outside-links");
+
+    private final Map<String, Object> table;
+    private final Path userHome;
+
+    private ConfiguredSubscriptions(Map<String, Object> table, Path userHome) {
+        this.table = table;
+        this.userHome = userHome;
+    }
+
+    /** Fails with the line of the first table that is invalid. */
+    public static List<Subscription> read(Config config, Path userHome) {
+        List<Subscription> subscriptions = new ArrayList<>();
+        for (Map<String, Object> table : config.tables(KEY)) {
+            try {
+                Subscription subscription = new ConfiguredSubscriptions(table, userHome).parse();
+                if (subscriptions.stream().anyMatch(subscription::conflictsWith)) {
+                    throw new IllegalArgumentException(
+                            "an earlier subscription has the same artifact and tag, or the same folder");
+                }
+                subscriptions.add(subscription);
+            } catch (IllegalArgumentException | CommandFailure e) {
+                String why =
+                        e instanceof CommandFailure failure ? String.join("; ", failure.sentences()) : e.getMessage();
+                throw CommandFailure.failed(
+                        "bad-config",
+                        "invalid " + config.locateTable(KEY, subscriptions.size()),
+                        why,
+                        "correct that table");
+            }
+        }
+        return subscriptions;
+    }
+
+    private Subscription parse() {
+        table.keySet().forEach(ConfiguredSubscriptions::requireKnown);
+        return new Subscription(
+                required("artifact"),
+                Tilde.expand(Path.of(required("into")), userHome).toString(),
+                text("keep").map(ConfiguredSubscriptions::count).orElse(Subscription.DEFAULT_KEEP),
+                text("max-size").map(size -> Sizes.parse(size, "max-size")).orElse(null),
+                text("on-update").orElse(null),
+                text("hook-timeout")
+                        .map(time -> Times.parse("hook-timeout", time))
+                        .orElse(Subscription.DEFAULT_HOOK_TIMEOUT)
+                        .toSeconds(),
+                flag("outside-links"));
+    }
+
+    private static void requireKnown(String key) {
+        if (KEYS.contains(key)) return;
+        if (Config.KEYS.contains(key))
+            throw new IllegalArgumentException("move \"" + key + "\" above the first [[" + KEY + "]]");
+        String nearest = NearestWord.to(key, KEYS);
+        throw new IllegalArgumentException("unknown key \"" + key + "\"; "
+                + (nearest == null ? "valid keys: " + String.join(", ", KEYS) : "did you mean \"" + nearest + "\"?"));
+    }
+
+    private String required(String key) {
+        return text(key).orElseThrow(() -> new IllegalArgumentException("\"" + key + "\" is missing"));
+    }
+
+    private Optional<String> text(String key) {
+        Object value = table.get(key);
+        if (value == null) return Optional.empty();
+        if (value instanceof String || value instanceof Integer || value instanceof Long)
+            return Optional.of(value.toString());
+        throw new IllegalArgumentException("\"" + key + "\" must be a string in quotes, or a whole number");
+    }
+
+    private boolean flag(String key) {
+        if (table.getOrDefault(key, false) instanceof Boolean value) return value;
+        throw new IllegalArgumentException("\"" + key + "\" must be true or false, without quotes");
+    }
+
+    private static int count(String text) {
+        if (text.matches("[0-9]{1,9}")) return Integer.parseInt(text);
+        throw new IllegalArgumentException("\"keep\" must be a number of versions");
+    }
+}

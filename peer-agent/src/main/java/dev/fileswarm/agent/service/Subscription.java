@@ -1,0 +1,65 @@
+package dev.fileswarm.agent.service;
+
+import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.TagPattern;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A machine's standing order to keep a folder at the version that a tag points to.
+ *
+ * @param reference a {@link TagPattern}
+ * @param folder an absolute path
+ * @param keep how many versions stay on disk, the current one included
+ * @param maxBytes the size of the largest version that is accepted; null for no limit
+ * @param onUpdate the shell command that runs after a switch; null for none
+ * @param outsideLinks whether links that leave the tree are allowed
+ */
+@NullMarked
+public record Subscription(
+        String reference,
+        String folder,
+        int keep,
+        @Nullable Long maxBytes,
+        @Nullable String onUpdate,
+        long hookTimeoutSeconds,
+        boolean outsideLinks) {
+    public static final int DEFAULT_KEEP = 2;
+    public static final Duration DEFAULT_HOOK_TIMEOUT = Duration.ofMinutes(5);
+
+    public Subscription {
+        if (reference == null || folder == null)
+            throw new IllegalArgumentException("a reference and a folder are needed");
+        reference = TagPattern.parse(reference).toString();
+        if (!Path.of(folder).isAbsolute()) throw new IllegalArgumentException("the folder must be an absolute path");
+        folder = Path.of(folder).normalize().toString();
+        if (keep < 1) throw new IllegalArgumentException("at least 1 version must be kept");
+        if (hookTimeoutSeconds < 1) throw new IllegalArgumentException("the hook's timeout must be at least 1 second");
+        if (onUpdate != null && onUpdate.isBlank()) throw new IllegalArgumentException("the hook's command is empty");
+    }
+
+    /** A subscription with the default settings, and no hook. */
+    public static Subscription of(String reference, String folder) {
+        return new Subscription(reference, folder, DEFAULT_KEEP, null, null, DEFAULT_HOOK_TIMEOUT.toSeconds(), false);
+    }
+
+    public TagPattern pattern() {
+        return TagPattern.parse(reference);
+    }
+
+    public Path folderPath() {
+        return Path.of(folder);
+    }
+
+    /** The folder that holds {@code current} for one of the covered artifacts. */
+    public Path folderOf(ArtifactName name) {
+        return pattern().name() == null ? folderPath().resolve(name.value()) : folderPath();
+    }
+
+    /** Whether both cannot exist on one machine: a tag has one folder, and a folder one subscription. */
+    public boolean conflictsWith(Subscription other) {
+        return pattern().equals(other.pattern()) || folder.equals(other.folder);
+    }
+}

@@ -1,0 +1,25 @@
+package dev.fileswarm.agent.service;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The subscriptions of this machine (docs/rollouts.md). Thread-safe. */
+@NullMarked
+public interface SubscriptionsService {
+    /**
+     * Pins the owner's key and starts to follow the tag. Replaces a subscription to the same artifacts in the same folder,
+     * and makes one that has failed try again.
+     */
+    void subscribe(Subscription subscription) throws AgentException, IOException, InterruptedException;
+
+    /**
+     * Ends a subscription, and returns it. Its files stay.
+     *
+     * @param referenceOrFolder its pattern, or the absolute path of its folder
+     */
+    Subscription unsubscribe(String referenceOrFolder) throws AgentException, IOException, InterruptedException;
+
+    /** Returns an entry for each artifact, and at least one for each subscription. */
+    List<SubscriptionStatus> list() throws AgentException, IOException;
+}

@@ -1,0 +1,115 @@
+package dev.fileswarm.agent.subscription;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.tracker.Assignment;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The newest goal of a {@link Follower} and its progress, shared between its thread and the others. Thread-safe. */
+final class FollowerStatus {
+    /**
+     * A consistent view.
+     *
+     * @param goal null while the tag is unknown
+     * @param refused the tracker's last assignment if it failed verification; the progress then says why
+     */
+    record Snapshot(@Nullable Goal goal, @Nullable Assignment refused, SubscriberProgress progress) {}
+
+    private final Runnable onChange;
+
+    @GuardedBy("this")
+    private @Nullable Goal goal;
+
+    /** Whether the follower has yet to take up the newest goal. */
+    @GuardedBy("this")
+    private boolean isNew;
+
+    @GuardedBy("this")
+    private SubscriberProgress progress = SubscriberProgress.waiting(null);
+
+    @GuardedBy("this")
+    private @Nullable Assignment refused;
+
+    @GuardedBy("this")
+    private String refusal = "";
+
+    @GuardedBy("this")
+    private boolean isStopping;
+
+    /**
+     * Starts without a goal.
+     *
+     * @param onChange hears of changes that should be reported at once; must not block
+     */
+    FollowerStatus(Runnable onChange) {
+        this.onChange = onChange;
+    }
+
+    /** Sets the goal, or clears it if the tag does not exist. */
+    synchronized void assign(@Nullable Goal next) {
+        if (refused == null && Objects.equals(next, goal)) return;
+        refused = null;
+        if (next == null || goal == null || !next.isSameTry(goal)) progress = SubscriberProgress.waiting(null);
+        goal = next;
+        isNew = true;
+        notifyAll();
+        onChange.run();
+    }
+
+    /** Records an assignment that failed verification, which leaves the goal as it is. Returns whether that is news. */
+    synchronized boolean refuse(Assignment assignment, String reason) {
+        boolean isNews = refused == null || !reason.equals(refusal);
+        refused = assignment;
+        refusal = reason;
+        onChange.run();
+        return isNews;
+    }
+
+    synchronized void stop() {
+        isStopping = true;
+        notifyAll();
+    }
+
+    synchronized boolean isStopping() {
+        return isStopping;
+    }
+
+    /** Waits for a goal that has not been taken up. Returns empty once the follower is to stop. */
+    synchronized Optional<Goal> awaitGoal() throws InterruptedException {
+        while (!isStopping && (goal == null || !isNew)) wait();
+        isNew = false;
+        return isStopping ? Optional.empty() : Optional.ofNullable(goal);
+    }
+
+    synchronized boolean isNewest(Goal pursued) {
+        return !isStopping && pursued.equals(goal);
+    }
+
+    synchronized boolean needs(ArtifactVersion version) {
+        return !isStopping && goal != null && goal.needs(version);
+    }
+
+    /** Shows the progress towards a goal, unless that has been superseded. */
+    synchronized void show(Goal pursued, SubscriberProgress next) {
+        if (pursued.equals(goal)) set(next);
+    }
+
+    /** Shows the progress of a download, which serves every goal that needs its version. */
+    synchronized void showDownload(ArtifactVersion version, SubscriberProgress next) {
+        if (needs(version)) set(next);
+    }
+
+    @GuardedBy("this")
+    private void set(SubscriberProgress next) {
+        boolean isOtherState = next.state() != progress.state();
+        progress = next;
+        if (isOtherState) onChange.run();
+    }
+
+    synchronized Snapshot snapshot() {
+        return new Snapshot(goal, refused, refused == null ? progress : SubscriberProgress.failed(refusal));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.fileswarm.agent.subscription;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.tracker.SubscriberReport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+
+/** Puts failures into the words that a subscriber reports. */
+final class Reasons {
+    private Reasons() {}
+
+    static String of(Exception failure) {
+        return switch (failure) {
+            case AgentException known -> known.getMessage() + (known.advice().isEmpty() ? "" : "; " + known.advice());
+            case FileSystemException disk ->
+                String.valueOf(StoreException.of(disk, "use", Path.of(String.valueOf(disk.getFile())))
+                        .getMessage());
+            case UncheckedIOException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
+            case IOException other when other.getMessage() != null -> other.getMessage();
+            default -> failure.toString();
+        };
+    }
+
+    /** Keeps line feeds, replaces other control characters, and cuts the text to what the tracker accepts. */
+    static String forTracker(String reason) {
+        String plain = reason.replace("\r\n", "\n")
+                .replaceAll("\\e\\[[0-9;?]*[A-Za-z]", "")
+                .replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n]]", " ");
+        if (plain.length() <= SubscriberReport.MAX_REASON_LENGTH) return plain;
+        int end = SubscriberReport.MAX_REASON_LENGTH;
+        return plain.substring(0, Character.isLowSurrogate(plain.charAt(end)) ? end - 1 : end);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.fileswarm.agent.subscription;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats a call to the tracker on a thread of its own: periodically, when woken, and with backoff after failures. Thread-safe. */
+final class TrackerLoop {
+    private static final Logger log = LoggerFactory.getLogger(TrackerLoop.class);
+    private static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+
+    /** One round of the loop. */
+    interface Round {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final Semaphore wakeUps;
+    private final Thread thread;
+
+    TrackerLoop(String name, Duration period, Semaphore wakeUps, Round round) {
+        this.wakeUps = wakeUps;
+        this.thread = Thread.ofVirtual().name(name).unstarted(() -> run(period, round));
+    }
+
+    /** Starts the loop, unless it has been started. */
+    synchronized void start() {
+        if (thread.getState() == Thread.State.NEW) thread.start();
+    }
+
+    /** Asks for a round at once. Never blocks. */
+    void wake() {
+        wakeUps.release();
+    }
+
+    private void run(Duration period, Round round) {
+        try {
+            Duration backoff = FIRST_BACKOFF;
+            while (true) {
+                wakeUps.drainPermits();
+                boolean hasSucceeded = attempt(round);
+                Duration pause = hasSucceeded ? period : backoff;
+                backoff = hasSucceeded ? FIRST_BACKOFF : Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
+                var _ = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            log.debug("{} has stopped", Thread.currentThread().getName());
+        }
+    }
+
+    private static boolean attempt(Round round) throws InterruptedException {
+        try {
+            round.run();
+            return true;
+        } catch (IOException e) {
+            log.info("{} failed: {}", Thread.currentThread().getName(), e.getMessage());
+        } catch (RuntimeException e) {
+            log.error("{} failed", Thread.currentThread().getName(), e);
+        }
+        return false;
+    }
+
+    /** Ends the loop. The interrupt is repeated, since an HTTP call may consume it. */
+    void stop() throws InterruptedException {
+        while (thread.isAlive()) {
+            thread.interrupt();
+            var _ = thread.join(FIRST_BACKOFF);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.fileswarm.agent.tracker;
+
+import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.TagPattern;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+
+/** A subscriber's calls to the tracker. Thread-safe. Calls block, and are idempotent. */
+@NullMarked
+public final class SubscriptionClient {
+    private static final int MAX_REPORTS = 100;
+    private static final JavaType ASSIGNMENTS = Json.type(Page.class, Assignment.class);
+
+    private final TrackerClient tracker;
+
+    private record Items<T>(List<T> items) {}
+
+    private record Entry(PeerName owner, @Nullable ArtifactName name, String tag) {}
+
+    SubscriptionClient(TrackerClient tracker) {
+        this.tracker = tracker;
+    }
+
+    /** Replaces all subscriptions of this peer. */
+    public void replace(List<TagPattern> patterns) throws TrackerException {
+        List<Entry> entries = patterns.stream()
+                .map(pattern ->
+                        new Entry(pattern.owner(), pattern.name(), pattern.tag().name()))
+                .toList();
+        tracker.send("PUT", new Query("/subscriptions"), new Items<>(entries));
+    }
+
+    /** Lists up to {@code limit} of the existing tags that this peer's subscriptions cover. */
+    public List<Assignment> assignments(int limit) throws TrackerException {
+        return Page.atMost(
+                limit,
+                after -> tracker.get(
+                        new Query("/assignments").with("after", after).with("limit", Page.MAX_LIMIT), ASSIGNMENTS));
+    }
+
+    public void report(List<SubscriberReport> reports) throws TrackerException {
+        for (int first = 0; first < reports.size(); first += MAX_REPORTS) {
+            List<SubscriberReport> batch = reports.subList(first, Math.min(reports.size(), first + MAX_REPORTS));
+            tracker.send("POST", new Query("/subscriber-reports"), new Items<>(batch));
+        }
+    }
+}

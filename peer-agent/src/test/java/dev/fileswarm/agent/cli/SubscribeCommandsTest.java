@@ -1,0 +1,131 @@
+package dev.fileswarm.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.transfer.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SubscribeCommandsTest {
+    @TempDir
+    Path folder;
+
+    private AgentHomes homes;
+    private CommandLineRunner anna;
+    private Path into;
+
+    @BeforeEach
+    void startPublisher() throws IOException {
+        homes = new AgentHomes(folder);
+        anna = homes.online("anna");
+        Files.writeString(Files.createDirectory(folder.resolve("anna/app")).resolve("name"), "one");
+        AgentHomes.succeed(anna, "push", "app");
+        homes.tracker().assignments.release("anna/app");
+        into = folder.resolve("ben/srv");
+    }
+
+    @AfterEach
+    void stopAgents() throws InterruptedException {
+        homes.stop();
+    }
+
+    @Test
+    void subscribe_waits_until_the_version_is_live() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+
+        assertThat(ben.run("subscribe", "anna/app", "--into", "srv", "--wait").out())
+                .contains("anna/app is live at v1 in " + into + "/current");
+        assertThat(into.resolve("current/name")).hasContent("one");
+        assertThat(ben.run("subscriptions").out()).containsPattern("anna/app +live +v1 +" + into);
+
+        assertThat(ben.run("unsubscribe", "srv").out()).contains("unsubscribed from anna/app");
+        assertThat(ben.run("subscriptions").out()).contains("no subscriptions");
+        assertThat(ben.run("unsubscribe", "anna/app").status()).isEqualTo(3);
+    }
+
+    @Test
+    void waiting_fails_with_the_hooks_output_or_on_the_timeout() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+
+        var failed =
+                ben.run("subscribe", "anna/app", "--into", "srv", "--wait", "--on-update", "echo no such unit; false");
+        assertThat(failed.status()).isEqualTo(1);
+        assertThat(failed.err()).contains("the hook exited with status 1: no such unit");
+
+        var late = ben.run("subscribe", "anna/app:beta", "--into", "beta", "--wait", "--timeout", "0");
+        assertThat(late.status()).isEqualTo(1);
+        assertThat(late.err()).contains("timed out", "nothing has been pushed to this tag");
+    }
+
+    @Test
+    void mistakes_are_explained_and_change_nothing() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+        Files.createDirectories(folder.resolve("ben/taken/current"));
+        AgentHomes.succeed(ben, "subscribe", "anna/app", "--into", "srv", "--wait");
+
+        Map.of(
+                        "app --into x", "does not name an owner",
+                        "anna/app:v1 --into x", "is a fixed version",
+                        "anna/app --into x --keep 0", "at least 1 version",
+                        "anna/app --into x --timeout 5", "--timeout needs --wait",
+                        "nobody/app --into x", "unknown-peer",
+                        "anna/app --into x", "already keeps anna/app in " + into,
+                        "anna/other --into srv", "already keeps anna/app",
+                        "anna/other --into taken", "Fileswarm did not create it")
+                .forEach((words, message) -> {
+                    var ran = ben.run(("subscribe " + words).split(" "));
+                    assertThat(ran.status()).as(words).isNotZero();
+                    assertThat(ran.err()).as(words).contains(message);
+                });
+        assertThat(folder.resolve("ben/x")).doesNotExist();
+        assertThat(ben.run("subscriptions", "--json").out()).contains("\"count\":1");
+    }
+
+    @Test
+    void a_subscription_in_the_settings_is_followed_and_survives_other_commands() throws IOException {
+        CommandLineRunner ben = homes.registered("ben");
+        configure(
+                ben,
+                "[[subscription]]\nartifact = \"anna/app\"\ninto = \"~/srv\"\nkeep = 3\nmax-size = \"1G\"\non-update = 'touch ../ran'\n");
+        AgentHomes.succeed(ben, "setdir", folder.toString());
+        assertThat(ben.run("subscriptions").err()).contains("the agent is not running");
+
+        homes.start(ben, "ben");
+
+        Await.until(() -> ben.run("subscriptions", "--json").out().contains("\"state\":\"live\""));
+        assertThat(folder.resolve("ben/ran")).exists();
+        assertThat(ben.run("subscriptions", "--json").out())
+                .contains("\"keep\":3,\"maxSize\":1073741824", "\"configured\":true");
+        assertThat(ben.run("unsubscribe", "anna/app").err()).contains("is set in config.toml");
+    }
+
+    @Test
+    void an_invalid_table_is_named_with_its_line() throws IOException {
+        CommandLineRunner ben = homes.registered("ben");
+        Path file = ben.home().resolve("config.toml");
+        String valid = Files.readString(file) + "[[subscription]]\nartifact = \"anna/app\"\ninto = \"/srv/a\"\n";
+        String line = "line " + (valid.lines().count() + 1);
+        Map<String, String> tables = Map.of(
+                "artifact = \"anna/b\"", "\"into\" is missing",
+                "artifact = \"anna/b\"\ninto = \"srv\"", "absolute path",
+                "artifact = \"anna/b\"\ninto = \"/srv/a/\"", "the same folder",
+                "artifact = \"anna/b\"\ninto = \"/b\"\non_update = \"x\"", "did you mean \"on-update\"",
+                "artifact = \"anna/b\"\ninto = \"/b\"\nlimit-up = \"1M\"", "move \"limit-up\" above",
+                "artifact = \"anna/b\"\ninto = \"/b\"\nmax-size = \"big\"", "invalid size");
+        for (var table : tables.entrySet()) {
+            Files.writeString(file, valid + "[[subscription]]\n" + table.getKey() + "\n");
+            assertThat(ben.run("subscriptions").err()).contains(line, table.getValue());
+        }
+    }
+
+    private static void configure(CommandLineRunner home, String text) throws IOException {
+        Files.writeString(home.home().resolve("config.toml"), text, StandardOpenOption.APPEND);
+    }
+}
