@@ -44,6 +44,9 @@
         <directory-watcher.version>0.19.1</directory-watcher.version>
         <commons-compress.version>1.28.0</commons-compress.version>
         <zstd-jni.version>1.5.7-28</zstd-jni.version>
+        <preact.version>10.26.4</preact.version>
+        <htm.version>3.1.1</htm.version>
+        <axe-core.version>4.11.1</axe-core.version>
         <archunit.version>1.5.0</archunit.version>
         <commonmark.version>0.29.0</commonmark.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -273,6 +276,40 @@
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>${maven-dependency-plugin.version}</version>
+                    <executions>
+                        <!-- The libraries that web/kit imports, with their licences. Each program binds this to a phase. -->
+                        <execution>
+                            <id>web-libraries</id>
+                            <phase>none</phase>
+                            <goals>
+                                <goal>unpack</goal>
+                            </goals>
+                            <configuration>
+                                <artifactItems>
+                                    <artifactItem>
+                                        <groupId>org.webjars.npm</groupId>
+                                        <artifactId>preact</artifactId>
+                                        <version>${preact.version}</version>
+                                        <includes>**/preact.umd.js,**/hooks.umd.js,**/${preact.version}/LICENSE</includes>
+                                        <outputDirectory>${project.build.outputDirectory}/META-INF/resources/kit/vendor/preact</outputDirectory>
+                                        <fileMappers>
+                                            <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                                        </fileMappers>
+                                    </artifactItem>
+                                    <artifactItem>
+                                        <groupId>org.mvnpm</groupId>
+                                        <artifactId>htm</artifactId>
+                                        <version>${htm.version}</version>
+                                        <includes>**/dist/htm.module.js,**/LICENSE</includes>
+                                        <outputDirectory>${project.build.outputDirectory}/META-INF/resources/kit/vendor/htm</outputDirectory>
+                                        <fileMappers>
+                                            <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                                        </fileMappers>
+                                    </artifactItem>
+                                </artifactItems>
+                            </configuration>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <artifactId>maven-clean-plugin</artifactId>

@@ -103,6 +103,15 @@
 
     <build>
         <finalName>fileswarm-agent</finalName>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <resource>
+                <directory>../web/kit</directory>
+                <targetPath>META-INF/resources/kit</targetPath>
+            </resource>
+        </resources>
         <plugins>
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>
@@ -144,6 +153,10 @@
             <plugin>
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
+                    <execution>
+                        <id>web-libraries</id>
+                        <phase>generate-resources</phase>
+                    </execution>
                     <execution>
                         <id>libraries</id>
                         <phase>package</phase>

@@ -1,21 +1,31 @@
 package dev.fileswarm.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.ElementNotInteractableException;
+import org.openqa.selenium.OutputType;
 import org.openqa.selenium.SearchContext;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
@@ -24,13 +34,36 @@ final class Browser implements AutoCloseable {
     private static final List<String> BROWSERS = List.of("/usr/bin/chromium", "/usr/bin/google-chrome");
     private static final List<String> DRIVERS = List.of("/usr/bin/chromedriver", "/usr/lib/chromium/chromedriver");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** A folder for screenshots of every view that {@link #assertPresentable} checks. */
+    private static final String SCREENSHOTS = System.getProperty("fileswarm.screenshots");
+
+    private static final String FIND_VIOLATIONS = """
+            const [rules, done] = arguments;
+            const describe = (rule) => rule.nodes.map((node) => `${rule.id}: ${node.html}\\n${node.failureSummary}`);
+            axe.run({ resultTypes: ['violations'], preload: false, runOnly: rules.length > 0 ? rules : undefined }).then(
+              (result) => done(result.violations.flatMap(describe)),
+              (error) => done([String(error)]),
+            );
+            """;
+
+    enum Theme {
+        LIGHT,
+        DARK;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     private final ChromeDriver driver;
     private final WebDriverWait wait;
 
     private Browser(ChromeDriver driver) {
         this.driver = driver;
-        this.wait = new WebDriverWait(driver, PATIENCE);
+        this.wait = new WebDriverWait(driver, PATIENCE, POLL_INTERVAL);
         wait.ignoring(StaleElementReferenceException.class, ElementNotInteractableException.class);
     }
 
@@ -62,6 +95,8 @@ final class Browser implements AutoCloseable {
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",
+                        "--hide-scrollbars",
+                        "--force-prefers-reduced-motion",
                         "--window-size=1400,1600",
                         "--user-data-dir=" + Files.createDirectories(folder));
     }
@@ -125,6 +160,112 @@ final class Browser implements AutoCloseable {
     /** Says yes to the question that the page asks. */
     void confirm() {
         wait.until(ExpectedConditions.alertIsPresent()).accept();
+    }
+
+    /** Presses a button of the open dialog, and waits until the dialog has closed. */
+    void confirm(String button) {
+        click("dialog[open] .dialog-actions button", button);
+        awaitGone("dialog[open]", "");
+    }
+
+    /** Waits until no such element holds the text. */
+    void awaitGone(String css, String text) {
+        wait.withMessage(() -> "no " + css + " with \"" + text + "\"; the page says:\n" + text())
+                .until(_ -> driver.findElements(By.cssSelector(css)).stream()
+                        .noneMatch(element -> element.getText().contains(text)));
+    }
+
+    /** The texts of all such elements, read at one instant. */
+    List<String> texts(String css) {
+        return strings(run("return Array.from(document.querySelectorAll(arguments[0]), (e) => e.innerText)", css));
+    }
+
+    /** Types into whichever element has the focus. */
+    void press(CharSequence... keys) {
+        new Actions(driver).sendKeys(keys).perform();
+    }
+
+    Object run(String script, Object... arguments) {
+        return driver.executeScript(script, arguments);
+    }
+
+    void reload() {
+        driver.navigate().refresh();
+    }
+
+    String url() {
+        return driver.getCurrentUrl();
+    }
+
+    /** Script errors and policy violations since the last call. Failed requests are left out. */
+    List<String> consoleErrors() {
+        return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+                .filter(entry -> entry.getLevel().equals(Level.SEVERE))
+                .map(LogEntry::getMessage)
+                .filter(message -> !message.contains("Failed to load resource"))
+                .toList();
+    }
+
+    /** Sets the size of the viewport in pixels. */
+    void resize(int width, int height) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        awaitPaint();
+    }
+
+    /** Sets the theme that the operating system prefers. */
+    void useTheme(Theme theme) {
+        Map<String, String> preference = Map.of("name", "prefers-color-scheme", "value", theme.toString());
+        driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(preference)));
+        awaitPaint();
+    }
+
+    void screenshot(Path file) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
+    }
+
+    /**
+     * Checks the current view at a phone's and a desktop's width, in both themes: axe-core finds no violation, nothing
+     * scrolls sideways, and no script has failed. Leaves the browser wide and light.
+     *
+     * @param name names the view in failures and screenshots
+     */
+    void assertPresentable(String name) throws IOException {
+        loadAxe();
+        for (int width : List.of(390, 1440)) {
+            resize(width, 900);
+            assertThat(run("return document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+                    .as("pixels by which %s scrolls sideways at a width of %d", name, width)
+                    .isEqualTo(0L);
+            for (Theme theme : List.of(Theme.DARK, Theme.LIGHT)) {
+                useTheme(theme);
+                String variant = name + "-" + width + "-" + theme;
+                if (SCREENSHOTS != null) screenshot(Path.of(SCREENSHOTS, variant + ".png"));
+                // A theme changes only colours, so one of the two needs only the rules about colour.
+                List<String> rules = theme == Theme.DARK ? List.of("color-contrast", "link-in-text-block") : List.of();
+                assertThat(strings(driver.executeAsyncScript(FIND_VIOLATIONS, rules)))
+                        .as("axe-core's violations in %s", variant)
+                        .isEmpty();
+            }
+        }
+        assertThat(consoleErrors()).as("console errors in %s", name).isEmpty();
+    }
+
+    private void loadAxe() throws IOException {
+        if (Boolean.TRUE.equals(run("return 'axe' in window"))) return;
+        try (InputStream script = Browser.class.getResourceAsStream("/axe.min.js")) {
+            run(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+
+    private void awaitPaint() {
+        driver.executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(() => arguments[0]()))");
+    }
+
+    private static List<String> strings(Object list) {
+        return ((List<?>) list).stream().map(String::valueOf).toList();
     }
 
     private String text() {

@@ -1,0 +1,88 @@
+// Modal dialogs. The browser's <dialog> traps the focus, closes on Escape and restores the focus afterwards.
+
+import { html, useId, useLayoutEffect, useRef } from './preact.js';
+import { Store, useStore } from './store.js';
+
+/** @import { Ref, View } from './preact.js' */
+
+/**
+ * @typedef {object} Question
+ * @property {string} title
+ * @property {View} text the consequences
+ * @property {string} action the label of the confirming button, a verb
+ * @property {boolean} [danger]
+ */
+
+const pending = new Store(/** @type {(Question & {resolve: (isConfirmed: boolean) => void}) | null} */ (null));
+
+/**
+ * A dialog that is open while it is mounted.
+ *
+ * @param {object} props
+ * @param {string} props.title
+ * @param {() => void} props.onClose called on Escape; must unmount the dialog
+ * @param {(fields: FormData) => void} [props.onSubmit] called on Enter in a field and by a submit button
+ * @param {View} props.actions the buttons
+ * @param {boolean} [props.wide]
+ * @param {View} props.children
+ */
+export function Dialog({ title, onClose, onSubmit, actions, wide = false, children }) {
+  /** @type {Ref<HTMLDialogElement>} */
+  const dialog = useRef(null);
+  const titleId = useId();
+  useLayoutEffect(() => {
+    const element = dialog.current;
+    element?.showModal();
+    return () => element?.close();
+  }, []);
+
+  /** @param {SubmitEvent & {currentTarget: HTMLFormElement}} event */
+  function submit(event) {
+    event.preventDefault();
+    onSubmit?.(new FormData(event.currentTarget));
+  }
+
+  return html`
+    <dialog ref=${dialog} class=${wide ? 'wide' : undefined} aria-labelledby=${titleId} onCancel=${onClose}>
+      <form onSubmit=${submit}>
+        <h2 id=${titleId} class="wrap">${title}</h2>
+        <div class="dialog-body stack">${children}</div>
+        <div class="dialog-actions">${actions}</div>
+      </form>
+    </dialog>
+  `;
+}
+
+/**
+ * Asks the user to confirm an action. The focus starts on Cancel.
+ *
+ * @param {Question} question
+ * @returns {Promise<boolean>}
+ */
+export function confirmAction(question) {
+  pending.value?.resolve(false);
+  return new Promise((resolve) => {
+    pending.value = { ...question, resolve };
+  });
+}
+
+/** Renders the pending confirmation. The shell includes it. */
+export function Confirmation() {
+  const question = useStore(pending);
+  if (!question) return null;
+
+  /** @param {boolean} isConfirmed */
+  const answer = (isConfirmed) => {
+    pending.value = null;
+    question.resolve(isConfirmed);
+  };
+  const actions = html`
+    <button type="button" autofocus onClick=${() => answer(false)}>Cancel</button>
+    <button class=${question.danger ? 'primary danger' : 'primary'}>${question.action}</button>
+  `;
+  return html`
+    <${Dialog} title=${question.title} actions=${actions} onClose=${() => answer(false)} onSubmit=${() => answer(true)}>
+      <div class="wrap">${question.text}</div>
+    <//>
+  `;
+}
