@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.model;
 
 import java.util.BitSet;
+import java.util.Objects;
 
 /**
  * How a content of a given size is cut into chunks and blocks (docs/content-ids.md).
@@ -77,6 +78,19 @@ public record ChunkLayout(long sizeBytes, Kind kind, long parameter) {
     /** Offset of the chunk's first byte within the content. */
     public long chunkOffset(ChunkIndex chunk) {
         return chunkStart(requireInside(chunk).value());
+    }
+
+    /** The chunk that holds the byte at an offset. */
+    public ChunkIndex chunkAt(long offset) {
+        Objects.checkIndex(offset, sizeBytes);
+        int low = 0;
+        int high = chunkCount() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (chunkStart(middle) <= offset) low = middle;
+            else high = middle - 1;
+        }
+        return new ChunkIndex(low);
     }
 
     /** Bytes in this chunk; at least 1. */

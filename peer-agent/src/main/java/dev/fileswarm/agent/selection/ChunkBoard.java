@@ -6,6 +6,7 @@ import dev.fileswarm.agent.model.ChunkSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The missing chunks: fresh ones by rarity, begun ones with what came of them. Knows which of them a peer is best asked for.
@@ -23,6 +24,9 @@ final class ChunkBoard {
     private final BegunChunk[] begun;
 
     private final RankSet begunRanks;
+    /** The ranks to ask for before all others, most urgent first. */
+    private int[] priorities = {};
+
     private int horizon;
     private long supply;
 
@@ -54,6 +58,25 @@ final class ChunkBoard {
 
     boolean isDone() {
         return missing.isEmpty();
+    }
+
+    /** Makes these chunks the missing ones, and returns the missing chunks, among which the begun ones stay. */
+    ChunkSet replaceMissing(ChunkSet wanted) {
+        for (int chunk : missing.indexes().toArray()) {
+            if (!wanted.contains(chunk) && rarity.removeFresh(order.rankOf(chunk)))
+                missing.remove(new ChunkIndex(chunk));
+        }
+        wanted.indexes().forEach(chunk -> {
+            if (!missing.add(new ChunkIndex(chunk))) return;
+            rarity.addFresh(order.rankOf(chunk));
+            supply++;
+        });
+        return missing.copy();
+    }
+
+    /** Has these missing chunks asked for first, in this order. */
+    void prioritize(Stream<ChunkIndex> chunks) {
+        priorities = chunks.mapToInt(this::rankOf).toArray();
     }
 
     /** Whether nothing is missing before the horizon. */
@@ -116,8 +139,12 @@ final class ChunkBoard {
         return Optional.ofNullable(end(rank));
     }
 
-    /** The chunk that the peer is at, else any begun one, else the rarest fresh one; null if it has nothing to give. */
+    /** A prioritized chunk, else the one that the peer is at, else any begun one, else the rarest fresh one; null if it has nothing to give. */
     BegunChunk chunkFor(PeerQueue peer) {
+        for (int rank : priorities) {
+            boolean isFree = begun[rank] == null ? missing.contains(order.chunkAt(rank)) : begun[rank].hasFree();
+            if (isFree && peer.mayBeAskedFor(rank)) return begin(rank);
+        }
         BegunChunk current = peer.current;
         boolean canGoOn = current != null
                 && !isInOrder

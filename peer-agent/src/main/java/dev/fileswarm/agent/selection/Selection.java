@@ -54,6 +54,20 @@ public final class Selection {
         board.lookAheadTo(endChunk);
     }
 
+    /**
+     * Replaces the missing chunks by those that readers need, and returns them together with the begun chunks, which are finished.
+     *
+     * <p>Read-ahead is fetched in order from peers that hold everything. Once other downloaders are linked it is fetched rarest first,
+     * so that readers at the same position of a file have something to give each other.
+     */
+    public ChunkSet demand(Demand demand) {
+        ChunkSet wanted = ChunkSet.none(chunkCount);
+        demand.chunks().forEach(wanted::add);
+        boolean isSwarm = !peers.values().stream().allMatch(PeerQueue::isComplete);
+        board.prioritize(isSwarm ? demand.urgent().stream() : demand.chunks());
+        return board.replaceMissing(wanted);
+    }
+
     /** Blocks of a chunk that are there already though the chunk is not whole. */
     public void foundOnDisk(ChunkIndex chunk, BitSet blocks) {
         if (!board.isMissing(chunk) || blocks.isEmpty()) return;

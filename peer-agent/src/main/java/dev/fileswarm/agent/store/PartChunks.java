@@ -201,6 +201,7 @@ final class PartChunks {
                     ? MerkleTree.chunkHash(layout, leaves.clone()).equals(expected)
                     : expected.matches(readBack(chunk), chunk.value() * Digest.BYTES);
             if (isRight && leaves != null) file.verified(chunk, leaves);
+            if (isRight) file.completed(chunk);
         } catch (IOException | RuntimeException | Error e) {
             progress.unread(lastBlocks);
             throw e;
@@ -212,6 +213,12 @@ final class PartChunks {
         progress.verified();
         hold(chunk);
         return Accepted.VERIFIED;
+    }
+
+    void release(ChunkSet chunks) {
+        synchronized (held) {
+            held.removeAll(chunks);
+        }
     }
 
     private void hold(ChunkIndex chunk) {

@@ -33,6 +33,9 @@ public interface PartData extends Closeable {
     /** Offers the block hashes of a chunk that has just been verified. Not called for every chunk. */
     default void verified(ChunkIndex chunk, byte[] blockHashes) throws IOException {}
 
+    /** Called for every chunk that was written and has just been verified, before it counts as held. */
+    default void completed(ChunkIndex chunk) throws IOException {}
+
     /**
      * Returns up to 40 ASCII characters. A later run trusts verified chunks without reading them only if it sees the same
      * mark.

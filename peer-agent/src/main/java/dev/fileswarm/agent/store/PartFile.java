@@ -316,6 +316,11 @@ public final class PartFile implements AutoCloseable {
         return hashesOf(chunks.wholeOf(chunk));
     }
 
+    /** Stops holding chunks that the data has given away, so that they can arrive again. Only for a file that will be discarded. */
+    public void release(ChunkSet held) {
+        chunks.release(held);
+    }
+
     /** Forgets all blocks of a chunk that is not held. */
     public void forget(ChunkIndex chunk) throws StoreException {
         BitSet all = new BitSet();

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.selection.Demand;
 import dev.fileswarm.agent.selection.Selection;
 import dev.fileswarm.agent.selection.Step;
 import dev.fileswarm.agent.store.Accepted;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -27,6 +29,10 @@ import java.util.function.Function;
 final class Download {
     private static final long ROOM_NANOS = 2_000_000_000L;
     private static final long IDLE_NANOS = 1_000_000_000L;
+
+    /** An on-demand download keeps its links this long for the next reader. */
+    private static final long LINGER_NANOS = 10_000_000_000L;
+
     private static final int MAX_BUSY_MILLIS = 30_000;
     private static final int MIN_BUSY_MILLIS = 50;
 
@@ -56,6 +62,9 @@ final class Download {
     private boolean hasGained;
 
     private boolean needsManifest;
+
+    /** When readers last needed a chunk; empty unless this is an on-demand download. */
+    private OptionalLong lastDemandNanos = OptionalLong.empty();
 
     /**
      * @param held the chunks that an earlier run left
@@ -120,6 +129,7 @@ final class Download {
             case DownloadEvent.BlocksCompared compared -> onBlocksCompared(compared, nowNanos);
             case DownloadEvent.ChunkRead read -> onChunkRead(read, nowNanos);
             case DownloadEvent.OutputReached reached -> readAhead.reached(reached.chunk());
+            case DownloadEvent.Demanded demanded -> onDemand(demanded.demand(), nowNanos);
             case DownloadEvent.Ended ended -> end(ended.end());
             case DownloadEvent.Pause pause -> pause();
             case DownloadEvent.Resume resume -> resume(nowNanos);
@@ -163,7 +173,7 @@ final class Download {
     }
 
     private void think(long nowNanos) {
-        if (selection.isDone() && (manifestFetch.isDone() || !needsManifest)) {
+        if (isDone(nowNanos)) {
             finish();
             return;
         }
@@ -190,6 +200,18 @@ final class Download {
             manifestFetch.next(nowNanos, actions);
         }
         moveBetweenWaitingAndWorking(nowNanos);
+    }
+
+    private boolean isDone(long nowNanos) {
+        if (lastDemandNanos.isPresent()) return nowNanos - lastDemandNanos.getAsLong() > LINGER_NANOS;
+        return selection.isDone() && (manifestFetch.isDone() || !needsManifest);
+    }
+
+    private void onDemand(Demand demand, long nowNanos) {
+        if (lastDemandNanos.isEmpty() || !demand.isEmpty()) lastDemandNanos = OptionalLong.of(nowNanos);
+        boolean wasIdle = selection.isDone();
+        chunks.replaceMissing(selection.demand(demand));
+        if (wasIdle && selection.chunksWithoutHolder() > 0) sources.findSoon(nowNanos);
     }
 
     private void moveBetweenWaitingAndWorking(long nowNanos) {

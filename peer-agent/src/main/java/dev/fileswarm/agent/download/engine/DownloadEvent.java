@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.selection.Demand;
 import dev.fileswarm.agent.store.Accepted;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.RefuseReason;
@@ -72,6 +73,9 @@ sealed interface DownloadEvent {
 
     /** The chunks before this one went out in order. */
     record OutputReached(int chunk) implements DownloadEvent {}
+
+    /** What the readers of an on-demand download need now. */
+    record Demanded(Demand demand) implements DownloadEvent {}
 
     record Ended(DownloadEnd end) implements DownloadEvent {}
 

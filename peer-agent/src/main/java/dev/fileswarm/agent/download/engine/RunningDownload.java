@@ -157,6 +157,11 @@ public final class RunningDownload {
                 nowNanos);
     }
 
+    /** Gives the owner thread a turn, in which an on-demand download reads its demand. */
+    public void wake() {
+        if (queue.isEmpty()) post(() -> {});
+    }
+
     public void pause() {
         post(new DownloadEvent.Pause());
     }
@@ -249,6 +254,8 @@ public final class RunningDownload {
         long startNanos = clock.nanos();
         batch.forEach(Runnable::run);
         batch.clear();
+        if (target instanceof DownloadTarget.OnDemand readers)
+            tell(new DownloadEvent.Demanded(readers.demand().get()));
         for (PeerLink link : links.values()) {
             if (link.isWriting()) tell(new DownloadEvent.Writing(link.name()));
         }
@@ -276,7 +283,7 @@ public final class RunningDownload {
         try {
             while (!isOver) {
                 Thread.sleep(TICK_MILLIS);
-                if (queue.isEmpty()) post(() -> {});
+                wake();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the download is over
@@ -351,7 +358,7 @@ public final class RunningDownload {
             case DownloadAction.TellNote note -> listening(() -> listener.note(note.text()));
             case DownloadAction.Finish finish -> {
                 if (target instanceof DownloadTarget.ToFile file) errands.finish(file.force());
-                if (target instanceof DownloadTarget.InPlace)
+                if (target instanceof DownloadTarget.InPlace || target instanceof DownloadTarget.OnDemand)
                     errands.run("finish", () -> post(new DownloadEvent.Ended(new DownloadEnd.ChosenChunksFetched())));
             }
             case DownloadAction.TellEnd told -> throw new IllegalStateException("the loop ends with " + told);

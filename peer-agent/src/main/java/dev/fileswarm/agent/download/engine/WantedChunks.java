@@ -8,8 +8,8 @@ import dev.fileswarm.agent.model.ChunkSet;
 final class WantedChunks {
     private final ChunkLayout layout;
     private final ChunkSet missing;
-    private final int wantedChunks;
-    private final long wantedBytes;
+    private int wantedChunks;
+    private long wantedBytes;
     private long missingBytes;
     private int heldChunks;
 
@@ -40,6 +40,16 @@ final class WantedChunks {
         missingBytes -= layout.chunkLength(chunk);
         heldChunks++;
         return true;
+    }
+
+    /** Changes what is wanted. The chunks that were verified so far keep counting. */
+    void replaceMissing(ChunkSet chunks) {
+        long bytes = bytesOf(chunks);
+        wantedChunks += chunks.size() - missing.size();
+        wantedBytes += bytes - missingBytes;
+        missingBytes = bytes;
+        missing.removeAll(missing.copy());
+        missing.addAll(chunks);
     }
 
     /** Chunks that nobody here knew of were found to be held, wanted or not. */

@@ -62,6 +62,12 @@ public final class Transfers {
         return inFlight.take(content, destination);
     }
 
+    /** As {@link #reserve}, for a download that gives way to any other. */
+    ContentsUnderWay.Place reservePreemptibly(ContentId content, String destination, Runnable preempt)
+            throws AgentException {
+        return inFlight.takePreemptibly(content, destination, preempt);
+    }
+
     Holdings holdings() {
         return holdings;
     }
