@@ -47,6 +47,7 @@
         <preact.version>10.26.4</preact.version>
         <htm.version>3.1.1</htm.version>
         <axe-core.version>4.11.1</axe-core.version>
+        <qrcodegen.version>1.8.0</qrcodegen.version>
         <archunit.version>1.5.0</archunit.version>
         <commonmark.version>0.29.0</commonmark.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -190,6 +191,11 @@
                 <groupId>com.github.luben</groupId>
                 <artifactId>zstd-jni</artifactId>
                 <version>${zstd-jni.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nayuki</groupId>
+                <artifactId>qrcodegen</artifactId>
+                <version>${qrcodegen.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>

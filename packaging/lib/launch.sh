@@ -73,7 +73,7 @@ agent_role() {
     role=client
     for argument; do
         case $argument in
-            peer | seed) role=daemon && break ;;
+            peer | seed | gateway) role=daemon && break ;;
             get | pull | push) is_agent_running "$@" || role=transfer ;;
             id | verify | import | demo) role=transfer ;;
         esac

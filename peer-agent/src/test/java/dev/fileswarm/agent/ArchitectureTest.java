@@ -108,6 +108,7 @@ class ArchitectureTest {
             Map.entry(
                     "download.targets",
                     Set.of(
+                            "selection",
                             "tree.share",
                             "tree.reuse",
                             "tree.staging",
@@ -128,6 +129,8 @@ class ArchitectureTest {
                     "daemon",
                     Set.of(
                             "subscription",
+                            "gateway",
+                            "gateway.cache",
                             "service",
                             "people",
                             "offer",
@@ -160,6 +163,20 @@ class ArchitectureTest {
                             "store",
                             "tracker",
                             "model")),
+            Map.entry(
+                    "gateway.cache",
+                    Set.of(
+                            "download.targets",
+                            "selection",
+                            "offer",
+                            "serve",
+                            "service",
+                            "store",
+                            "hash",
+                            "transfer",
+                            "model",
+                            "time")),
+            Map.entry("gateway", Set.of("gateway.cache", "artifact", "tree", "service", "store", "tracker", "model")),
             Map.entry("localapi", Set.of("service", "daemon", "store")),
             Map.entry("page", Set.of("localapi", "service", "time")),
             Map.entry("shell", Set.of()),
@@ -183,6 +200,7 @@ class ArchitectureTest {
             Map.entry(
                     "cli.access",
                     Set.of(
+                            "gateway",
                             "cli.home",
                             "cli.output",
                             "cli.values",
@@ -218,7 +236,8 @@ class ArchitectureTest {
                     "cli.command",
                     Set.of("cli.access", "cli.home", "cli.output", "cli.process", "shell", "service", "tracker")),
             topic("account", "shell", "localapi", "daemon", "store", "transfer", "transport"),
-            topic("agent", "demo", "page", "localapi", "daemon", "transport", "transport.tcp"),
+            topic("gateway", "cli.command.agent", "gateway"),
+            topic("agent", "gateway", "demo", "page", "localapi", "daemon", "transport", "transport.tcp"),
             topic("share", "download.job", "tree.share", "tree.scan", "tree", "store", "offer", "hash"),
             topic("download", "tree", "shell", "download.job", "store", "transfer"),
             topic("search", "tree", "shell", "people"),
@@ -290,10 +309,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheLocalApiAndThePageKnowTheHttpServer() {
+    void onlyTheLocalApiThePageAndTheGatewayKnowTheHttpServer() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + ".localapi..", ROOT + ".page..")
+                .resideOutsideOfPackages(ROOT + ".localapi..", ROOT + ".page..", ROOT + ".gateway..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("io.javalin..", "org.eclipse.jetty.."))
                 .check(CLASSES);

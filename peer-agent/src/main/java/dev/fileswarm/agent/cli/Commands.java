@@ -25,6 +25,8 @@ import dev.fileswarm.agent.cli.command.download.GetCommand;
 import dev.fileswarm.agent.cli.command.download.PauseCommand;
 import dev.fileswarm.agent.cli.command.download.ResumeCommand;
 import dev.fileswarm.agent.cli.command.download.WhyCommand;
+import dev.fileswarm.agent.cli.command.gateway.GatewayCommand;
+import dev.fileswarm.agent.cli.command.gateway.LinkCommand;
 import dev.fileswarm.agent.cli.command.help.CompletionCommand;
 import dev.fileswarm.agent.cli.command.help.HelpCommand;
 import dev.fileswarm.agent.cli.command.help.LauncherWord;
@@ -88,6 +90,7 @@ final class Commands {
             DoctorCommand.class,
             DownloadsCommand.class,
             FingerprintCommand.class,
+            GatewayCommand.class,
             GetCommand.class,
             HelpCommand.class,
             IdCommand.class,
@@ -95,6 +98,7 @@ final class Commands {
             InboxCommand.class,
             JoinCommand.class,
             LimitCommand.class,
+            LinkCommand.class,
             ListCommand.class,
             LogoutCommand.class,
             LsCommand.class,

@@ -128,6 +128,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final JobManager jobs;
     private final StreamDownloads streams;
     private final Subscriptions subscriptions;
+    private final Gateways gateways;
     private final People people;
     private final BanList bans;
     private final ExtraAddresses extraAddresses;
@@ -215,6 +216,8 @@ public final class Agent implements AgentService, AutoCloseable {
                     treeAccess,
                     told::say));
             people.forwardEventsTo(subscriptions);
+            this.gateways = open(new Gateways(
+                    settings, new Gateways.Parts(tracker, people, artifacts, library, holdings, transfers)));
             serveLeft();
             recheckLater(open(Timers.start("recheck shared files")), this::recheckFiles);
             recheckLater(open(Timers.start("recheck shared trees")), this::recheckTrees);
@@ -396,6 +399,11 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     @Override
+    public Gateways gateway() {
+        return gateways;
+    }
+
+    @Override
     public PeopleService people() {
         return people;
     }
@@ -414,6 +422,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public boolean stopUnlessNeeded() {
+        if (gateways.isRunning()) return false;
         if (isLeftWithMore() || runningDownloads() > 0 || !people.privateTalks().isEmpty()) return false;
         stopRequested.countDown();
         return true;

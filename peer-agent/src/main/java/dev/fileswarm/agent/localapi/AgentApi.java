@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FileRow;
+import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
@@ -79,6 +80,7 @@ final class AgentApi implements AgentService {
         DownloadsApi.serve(routes, agent.downloads());
         TreesApi.serve(routes, agent.trees());
         SubscriptionsApi.serve(routes, agent.subscriptions());
+        GatewayApi.serve(routes, agent.gateway());
         PeopleApi.serve(routes, agent.people());
     }
 
@@ -156,6 +158,11 @@ final class AgentApi implements AgentService {
     @Override
     public SubscriptionsService subscriptions() {
         return new SubscriptionsApi(client);
+    }
+
+    @Override
+    public GatewayService gateway() {
+        return new GatewayApi(client);
     }
 
     @Override

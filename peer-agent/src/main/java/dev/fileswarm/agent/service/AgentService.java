@@ -54,6 +54,9 @@ public interface AgentService {
     /** Folders that follow a tag. */
     SubscriptionsService subscriptions();
 
+    /** The HTTP gateway, which need not be running. */
+    GatewayService gateway();
+
     /** Notices, messages, blocks: what goes on between people. */
     PeopleService people();
 

@@ -14,6 +14,8 @@ public enum ErrorCode {
     HOME_IN_USE("home-in-use", Kind.FAILED),
     OTHER_VERSION("other-version", Kind.FAILED),
 
+    GATEWAY_NOT_RUNNING("gateway-not-running", Kind.FAILED),
+
     BAD_CONTENT_ID("bad-content-id", Kind.USAGE),
     NO_SUCH_CHUNK("no-such-chunk", Kind.NOT_FOUND),
     DOWNLOAD_NOT_FOUND("download-not-found", Kind.NOT_FOUND),

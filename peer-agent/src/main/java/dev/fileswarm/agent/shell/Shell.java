@@ -13,7 +13,7 @@ public final class Shell {
 
     /** Words for what runs until it is stopped. */
     public static final Set<String> OUTSIDE =
-            Set.of("tracker", "store", "build", "package", "install", "demo", "peer", "seed", "shell");
+            Set.of("tracker", "store", "build", "package", "install", "demo", "peer", "gateway", "seed", "shell");
 
     private static final Set<String> CONSENTS = Set.of("y", "yes");
     private static final Set<String> REFUSALS = Set.of("n", "no");

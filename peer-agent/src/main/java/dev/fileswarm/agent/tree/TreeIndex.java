@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,12 +143,28 @@ public final class TreeIndex implements AutoCloseable {
 
     /** The entry with exactly this path. Links are not followed. */
     public Optional<TreeEntry> find(String path) {
+        return ceiling(path).filter(entry -> entry.path().equals(path));
+    }
+
+    /** The entries directly in a folder, whose path is empty for the root. Skips over what is below them without reading it. */
+    public Stream<TreeEntry> children(String folder) {
+        // "/" sorts below NUL, which no path contains, so the successor of PATH + NUL is the first entry that is not
+        // below PATH.
+        return Stream.iterate(
+                        ceiling(TreePaths.child(folder, "")),
+                        next -> next.isPresent()
+                                && TreePaths.parent(next.get().path()).equals(folder),
+                        child -> ceiling(child.orElseThrow().path() + '\0'))
+                .map(Optional::orElseThrow);
+    }
+
+    /** The first entry whose path is not before the given one in index order. */
+    public Optional<TreeEntry> ceiling(String path) {
         byte[] wanted = path.getBytes(StandardCharsets.UTF_8);
         IndexReader reader = lookupReader(checkpoints.last(position -> position.isBefore(wanted)));
         try {
             while (reader.next()) {
-                int order = reader.comparePathTo(wanted);
-                if (order >= 0) return order == 0 ? Optional.of(reader.entry()) : Optional.empty();
+                if (reader.comparePathTo(wanted) >= 0) return Optional.of(reader.entry());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -67,7 +67,7 @@ class JsonPageTest {
             check(anna, "help", "get");
             check(anna, "help", "tracker");
             check(anna, "setdir", folder.toString());
-            Thread peer = Thread.ofVirtual().start(() -> check(anna, "peer", "anna"));
+            Thread peer = Thread.ofVirtual().start(() -> check(anna, "gateway", "--port", "0"));
             Await.until(() -> Files.exists(folder.resolve("anna").resolve("agent.json")));
             check(anna, "status");
             check(anna, "page", "--no-browser");
@@ -78,6 +78,7 @@ class JsonPageTest {
             check(anna, "list");
             check(anna, "list", "--cached");
             check(anna, "search", "a");
+            check(anna, "link", "a.bin");
             check(anna, "search-file", "a.bin");
             check(anna, "search-chunk", "a.bin", "0", "2");
             check(anna, "who");
@@ -121,7 +122,7 @@ class JsonPageTest {
             }
             check(ben, "downloads");
             check(ben, "why", "a.bin");
-            Thread other = Thread.ofVirtual().start(() -> ben.run("peer", "ben", "--json"));
+            Thread other = Thread.ofVirtual().start(() -> check(ben, "peer", "ben"));
             Await.until(() -> Files.exists(folder.resolve("ben").resolve("agent.json")));
             check(ben, "limit", "--down", "16KiB/s");
             check(ben, "resume", "a.bin");

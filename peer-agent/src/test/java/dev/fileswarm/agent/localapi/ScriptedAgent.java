@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FileRow;
+import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
@@ -139,6 +140,13 @@ public final class ScriptedAgent implements AgentService {
     @Override
     public TreesService trees() {
         return new ScriptedTrees();
+    }
+
+    @Override
+    public GatewayService gateway() {
+        return _ -> {
+            throw GatewayService.notRunning();
+        };
     }
 
     @Override

@@ -31,6 +31,13 @@ public final class Config {
             "tcp-port",
             "udp-port",
             "host",
+            "gateway-port",
+            "gateway-bind",
+            "gateway-cache-size",
+            "gateway-open",
+            "gateway-tls-cert",
+            "gateway-tls-key",
+            "gateway-url",
             "bind",
             "limit-down",
             "limit-up",
@@ -105,6 +112,14 @@ public final class Config {
         } catch (IOException e) {
             return table; // the file has gone since it was read
         }
+    }
+
+    /** A setting that is true or false, and false if it is missing. */
+    public boolean flag(String key) {
+        return switch (value(key).orElse(false)) {
+            case Boolean flag -> flag;
+            default -> throw invalid(key, "expected true or false, without quotes");
+        };
     }
 
     public Optional<Integer> port(String key) {

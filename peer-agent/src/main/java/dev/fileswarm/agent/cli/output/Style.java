@@ -12,6 +12,9 @@ public enum Style {
     FAINT("2"),
     /** A command that the user can paste. */
     COMMAND("36"),
+    /** For a QR code, which must look the same in every colour scheme. */
+    WHITE_ON_BLACK("97;40"),
+
     SUCCESS("32"),
     WARNING("33"),
     ERROR("1;31");

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.access.Trackers;
@@ -10,6 +11,8 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.daemon.Agent;
+import dev.fileswarm.agent.daemon.Gateways;
+import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.localapi.LocalApi;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
@@ -17,13 +20,14 @@ import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command that runs the agent of its home until that is stopped. */
-abstract class AgentCommand extends Command {
+public abstract class AgentCommand extends Command {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(15);
     private static final long CLOSE_LIMIT_SECONDS = 8;
     private static final long FORMER_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -35,20 +39,30 @@ abstract class AgentCommand extends Command {
             description = "Listen on the first free TCP and UDP port in this range.")
     String portRange;
 
-    @Option(names = "--bind", paramLabel = "ADDR", description = "Listen on this address only. Default: all addresses.")
-    String bind;
-
     @Mixin
     LimitOptions limits = new LimitOptions();
 
-    /** @param name null for the one that this home has */
-    final ExitStatus runAgent(String name) throws IOException, AgentException, InterruptedException {
+    /** Runs the agent, with the gateway if the settings ask for it. */
+    final ExitStatus runAgent(String name, String bind) throws IOException, AgentException, InterruptedException {
+        return runAgent(name, bind, GatewayOptions.configured(invocation()));
+    }
+
+    /**
+     * Runs the agent until it is stopped.
+     *
+     * @param name null for the one that this home has
+     * @param bind the address for peers; null for that of the settings
+     */
+    protected final ExitStatus runAgent(String name, String bind, Optional<GatewaySettings> gateway)
+            throws IOException, AgentException, InterruptedException {
         PeerName peer = chooseName(name);
         PortRange ports = portRange == null ? null : PortRange.parse(portRange, "--port-range");
         CountDownLatch closed = new CountDownLatch(1);
         try {
-            try (Agent agent = start(peer, ports)) {
+            try (Agent agent = start(peer, ports, bind)) {
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndWait(agent, closed), "stop the agent"));
+                // Before the local API opens, so that a command which has started this agent finds the gateway.
+                if (gateway.isPresent()) startGateway(agent, gateway.get());
                 try (LocalApi _ = OwnAgent.serve(agent, home())) {
                     if (UntilStopped.run(agent, () -> agent.awaitOnline(ANSWER_LIMIT))) serve(agent, peer);
                 }
@@ -59,6 +73,19 @@ abstract class AgentCommand extends Command {
         say(peer + " is offline");
         output().result(Map.of("name", peer));
         return ExitStatus.OK;
+    }
+
+    private void startGateway(Agent agent, GatewaySettings settings) throws IOException, AgentException {
+        Gateways.Address address = agent.gateway().start(settings);
+        say("the gateway is at " + address.url() + "/");
+        if (settings.needsToken()) output().note("clients need a link, or the token in " + address.tokenFile());
+        if (settings.isOpen() && !settings.bind().isLoopbackAddress()) {
+            output().warn("everybody who can reach port " + address.port()
+                    + " can read all offered files and artifacts");
+        }
+        output().event(
+                        "gateway",
+                        Map.of("url", address.url(), "port", address.port(), "needsToken", settings.needsToken()));
     }
 
     private void serve(Agent agent, PeerName peer) throws IOException, AgentException, InterruptedException {
@@ -78,7 +105,8 @@ abstract class AgentCommand extends Command {
     }
 
     /** An agent of this home that is just ending is waited for; one that serves is not. */
-    private Agent start(PeerName peer, PortRange ports) throws IOException, AgentException, InterruptedException {
+    private Agent start(PeerName peer, PortRange ports, String bind)
+            throws IOException, AgentException, InterruptedException {
         long deadlineNanos = System.nanoTime() + FORMER_LIMIT_NANOS;
         boolean isTold = false;
         while (true) {

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import picocli.CommandLine;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
@@ -24,8 +25,11 @@ public final class PeerCommand extends AgentCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Your name. Required the first time.")
     String name;
 
+    @Option(names = "--bind", paramLabel = "ADDR", description = "Listen on this address only. Default: all addresses.")
+    String bind;
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        return runAgent(name);
+        return runAgent(name, bind);
     }
 }

@@ -39,6 +39,9 @@ public final class SeedCommand extends AgentCommand {
             description = "Your name. Default: the registered name, or \"seed\".")
     String name;
 
+    @Option(names = "--bind", paramLabel = "ADDR", description = "Listen on this address only. Default: all addresses.")
+    String bind;
+
     private Path seeded;
 
     @Override
@@ -48,7 +51,7 @@ public final class SeedCommand extends AgentCommand {
             throw MissingPath.failure(wanted, "no-such-folder", "folder", "check the path, or create the folder");
         }
         seeded = wanted.toRealPath();
-        return runAgent(name != null ? name : config().name().orElse("seed"));
+        return runAgent(name != null ? name : config().name().orElse("seed"), bind);
     }
 
     @Override

@@ -8,12 +8,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 enum CommandGroup {
     GET_STARTED("Get started", "tracker join register demo shell page doctor"),
-    SHARE("Share", "offer push import tag untag rm shares withdraw seed"),
+    SHARE("Share", "offer push import tag untag rm link shares withdraw seed"),
     ROLL_OUT("Roll out", "subscribe subscriptions unsubscribe rollout rollback writers"),
     FIND("Find", "list search ls versions diff search-file search-chunk"),
     DOWNLOAD("Download", "get downloads why pause resume cancel verify"),
     PEOPLE("People", "who message broadcast inbox private block unblock blocks"),
-    OPERATE("Operate", "status peer service stop limit update logout deregister paths store setdir fingerprint id"),
+    OPERATE(
+            "Operate",
+            "status peer gateway service stop limit update logout deregister paths store setdir fingerprint id"),
     /** Takes every command that no other group lists. */
     OTHER("Other", "");
 

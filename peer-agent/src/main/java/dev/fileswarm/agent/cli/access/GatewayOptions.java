@@ -1,0 +1,156 @@
+package dev.fileswarm.agent.cli.access;
+
+import dev.fileswarm.agent.cli.home.Config;
+import dev.fileswarm.agent.cli.home.Tilde;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.gateway.GatewaySettings;
+import dev.fileswarm.agent.gateway.TlsFiles;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of the gateway. Each has a setting of the same name after {@code gateway-}, which it overrides. */
+@NullMarked
+public final class GatewayOptions {
+    private static final String DEFAULT_PORT = "7380";
+    private static final long DEFAULT_CACHE_BYTES = 10L << 30;
+    private static final long MIN_CACHE_BYTES = 1 << 20;
+
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description = "The HTTP port, or 0 for any free one. Default: " + DEFAULT_PORT + ".")
+    @Nullable
+    String port;
+
+    @Option(
+            names = "--bind",
+            paramLabel = "ADDR",
+            description = "The address for HTTP, such as 0.0.0.0 for all. Default: 127.0.0.1.")
+    @Nullable
+    String bind;
+
+    @Option(names = "--cache-size", paramLabel = "SIZE", description = "Disk space for fetched data. Default: 10GiB.")
+    @Nullable
+    String cacheSize;
+
+    @Option(names = "--open", description = "Let everybody who can reach the port read everything, without a token.")
+    boolean isOpen;
+
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Serve HTTPS with this PEM certificate chain.")
+    @Nullable
+    String tlsCert;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "The certificate's PEM private key.")
+    @Nullable
+    String tlsKey;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "How others reach the gateway, for links. Default: its address and port.")
+    @Nullable
+    String url;
+
+    /** Returns the gateway that the settings ask every agent of the home to run; empty unless they give its port. */
+    public static Optional<GatewaySettings> configured(Invocation invocation) {
+        return invocation.config().text("gateway-port").map(_ -> new GatewayOptions().settings(invocation));
+    }
+
+    /** Combines options, settings and defaults. Fails if a value is invalid. */
+    public GatewaySettings settings(Invocation invocation) {
+        Config config = invocation.config();
+        return new GatewaySettings(
+                value("bind", bind, config)
+                        .map(GatewayOptions::address)
+                        .orElseGet(() -> InetAddress.ofLiteral("127.0.0.1")),
+                port(value("port", port, config).orElse(new Value(DEFAULT_PORT, "--port", true))),
+                value("cache-size", cacheSize, config)
+                        .map(GatewayOptions::cacheBytes)
+                        .orElse(DEFAULT_CACHE_BYTES),
+                isOpen || config.flag("gateway-open"),
+                tls(invocation),
+                value("url", url, config).map(GatewayOptions::baseUrl).orElse(null),
+                GatewaySettings.Bounds.STANDARD);
+    }
+
+    /** The text of an option or a setting, and where it was given. */
+    private record Value(String text, String source, boolean isOption) {
+        CommandFailure invalid(String what, String advice) {
+            return CommandFailure.usage("invalid " + what + " \"" + text + "\" for " + source, advice);
+        }
+    }
+
+    private static Optional<Value> value(String name, @Nullable String option, Config config) {
+        if (option != null) return Optional.of(new Value(option, "--" + name, true));
+        String key = "gateway-" + name;
+        return config.text(key).map(text -> new Value(text, config.locate(key), false));
+    }
+
+    private static InetAddress address(Value value) {
+        CommandFailure invalid = value.invalid("address", "use an address of this machine, or 0.0.0.0 for all");
+        if (value.text().isBlank()) throw invalid;
+        try {
+            return InetAddress.getByName(value.text());
+        } catch (UnknownHostException e) {
+            throw invalid;
+        }
+    }
+
+    private static int port(Value value) {
+        if (value.text().matches("[0-9]{1,5}") && Integer.parseInt(value.text()) <= 65_535)
+            return Integer.parseInt(value.text());
+        throw value.invalid("port", "use a number from 1 to 65535, or 0 for any free port");
+    }
+
+    private static long cacheBytes(Value value) {
+        long bytes = Sizes.parse(value.text(), value.source());
+        if (bytes < MIN_CACHE_BYTES) throw value.invalid("size", "use at least 1MiB, such as 50GiB");
+        return bytes;
+    }
+
+    private static String baseUrl(Value value) {
+        CommandFailure invalid = value.invalid("URL", "use a URL such as https://files.example.org");
+        try {
+            URI uri = new URI(value.text());
+            boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+            if (!isHttp || uri.getRawAuthority() == null || uri.getRawQuery() != null || uri.getRawFragment() != null)
+                throw invalid;
+            return uri.toASCIIString().replaceFirst("/+$", "");
+        } catch (URISyntaxException e) {
+            throw invalid;
+        }
+    }
+
+    private @Nullable TlsFiles tls(Invocation invocation) {
+        Optional<Value> certificate = value("tls-cert", tlsCert, invocation.config());
+        Optional<Value> key = value("tls-key", tlsKey, invocation.config());
+        if (certificate.isEmpty() && key.isEmpty()) return null;
+        if (certificate.isEmpty() || key.isEmpty()) {
+            throw CommandFailure.usage(
+                    "HTTPS needs both a certificate and its key",
+                    "give --tls-cert and --tls-key, or \"gateway-tls-cert\" and \"gateway-tls-key\" in config.toml");
+        }
+        return new TlsFiles(path(certificate.get(), invocation), path(key.get(), invocation));
+    }
+
+    /** A relative path starts in the working folder for an option, and in the home for a setting. */
+    private static Path path(Value value, Invocation invocation) {
+        try {
+            Path path = Tilde.expand(Path.of(value.text()), invocation.surroundings());
+            return value.isOption()
+                    ? invocation.surroundings().resolve(path)
+                    : invocation.home().folder().resolve(path);
+        } catch (InvalidPathException e) {
+            throw value.invalid("path", "name a PEM file");
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.fileswarm.agent.cli.command.gateway;
+
+import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.GatewayOptions;
+import dev.fileswarm.agent.cli.command.agent.AgentCommand;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.gateway.GatewayFolder;
+import dev.fileswarm.agent.gateway.GatewaySettings;
+import dev.fileswarm.agent.service.AgentException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs the agent with its HTTP gateway. */
+@CommandLine.Command(
+        name = "gateway",
+        description = "Run the agent with an HTTP gateway, for clients without Fileswarm",
+        footer = {
+            "",
+            "Serves /files/NAME and /artifacts/OWNER/NAME/VERSION/PATH, and fetches what it lacks from the swarm. On any",
+            "address other than loopback, clients need the token or a link. To have every agent of this home run the",
+            "gateway, set gateway-port in config.toml.",
+            "",
+            "Examples:",
+            "  fileswarm gateway",
+            "  curl -O http://127.0.0.1:7380/artifacts/anna/model/latest/config.json",
+            "  fileswarm gateway --bind 0.0.0.0 --cache-size 200GiB",
+            "  fileswarm gateway --print-token"
+        })
+public final class GatewayCommand extends AgentCommand {
+    @Mixin
+    GatewayOptions options = new GatewayOptions();
+
+    @Option(names = "--print-token", description = "Print the token and exit.")
+    boolean printToken;
+
+    @Override
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        if (printToken) {
+            String token = GatewayFolder.open(home().storeFolder()).token();
+            output().line(token);
+            output().result(Map.of("token", token));
+            return ExitStatus.OK;
+        }
+        GatewaySettings settings = options.settings(invocation());
+        if (config().name().isEmpty()) {
+            throw CommandFailure.notAllowed(
+                    "not-signed-in",
+                    "you are not registered at a tracker yet",
+                    null,
+                    BackgroundAgent.howToGetName(invocation()));
+        }
+        return runAgent(null, null, Optional.of(settings));
+    }
+}

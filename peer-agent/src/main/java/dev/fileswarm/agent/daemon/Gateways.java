@@ -1,0 +1,145 @@
+package dev.fileswarm.agent.daemon;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.download.targets.OnDemandTransfers;
+import dev.fileswarm.agent.download.targets.Transfers;
+import dev.fileswarm.agent.gateway.ArtifactReader;
+import dev.fileswarm.agent.gateway.ArtifactsRoute;
+import dev.fileswarm.agent.gateway.FilesRoute;
+import dev.fileswarm.agent.gateway.GatewayFolder;
+import dev.fileswarm.agent.gateway.GatewayServer;
+import dev.fileswarm.agent.gateway.GatewaySettings;
+import dev.fileswarm.agent.gateway.Links;
+import dev.fileswarm.agent.gateway.OfferedFiles;
+import dev.fileswarm.agent.gateway.Route;
+import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.offer.Holdings;
+import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.GatewayService;
+import dev.fileswarm.agent.service.LinkRequest;
+import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.SignedLink;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.transport.tcp.MachineAddresses;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles an agent's HTTP gateway when it is asked for. An agent without one loads none of its classes. Thread-safe. */
+@NullMarked
+public final class Gateways implements GatewayService, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Gateways.class);
+
+    /**
+     * Where a gateway can be reached.
+     *
+     * @param url without a trailing slash
+     */
+    public record Address(String url, int port, Path tokenFile) {}
+
+    /** The parts of the agent that a gateway uses. */
+    record Parts(
+            TrackerClient tracker,
+            PeopleService people,
+            Artifacts artifacts,
+            Library library,
+            Holdings holdings,
+            Transfers transfers) {}
+
+    private final AgentSettings agent;
+    private final Parts parts;
+
+    @GuardedBy("this")
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    private volatile @Nullable Links links;
+
+    Gateways(AgentSettings agent, Parts parts) {
+        this.agent = agent;
+        this.parts = parts;
+    }
+
+    /** Starts the gateway, which runs until it or the agent is closed. */
+    public synchronized Address start(GatewaySettings settings) throws AgentException, IOException {
+        if (isRunning()) throw new IllegalStateException("the gateway is already running");
+        try {
+            GatewayFolder folder = GatewayFolder.open(agent.storeFolder());
+            String token = folder.token();
+            Path scratch = folder.emptiedScratch();
+            ContentReader.Swarm swarm = new ContentReader.Swarm(
+                    parts.library(), parts.holdings(), new OnDemandTransfers(parts.transfers()));
+            ContentReader reader = open(new ContentReader(
+                    folder.cache(),
+                    scratch,
+                    settings.cacheBytes(),
+                    settings.bounds().sources(),
+                    swarm));
+            ArtifactReader artifacts = open(new ArtifactReader(parts.artifacts(), reader, scratch));
+            OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
+            List<Route> routes = List.of(
+                    new FilesRoute(offers, reader),
+                    new ArtifactsRoute(artifacts, parts.tracker().artifacts()));
+            int port = open(GatewayServer.start(settings, token, routes)).port();
+            String url = settings.url() == null ? url(settings, port) : settings.url();
+            links = new Links(
+                    url,
+                    settings.url() == null && settings.bind().isLoopbackAddress(),
+                    token,
+                    offers,
+                    parts.artifacts());
+            return new Address(url, port, folder.tokenFile());
+        } finally {
+            if (!isRunning()) close();
+        }
+    }
+
+    /** For the wildcard address, names the host that the agent advertises, else the machine's first address. */
+    private String url(GatewaySettings settings, int port) {
+        String host = settings.bind().getHostAddress();
+        if (settings.bind().isAnyLocalAddress()) {
+            host = agent.host()
+                    .or(() -> MachineAddresses.routable().stream().findFirst().map(InetAddress::getHostAddress))
+                    .orElse("localhost");
+        }
+        if (host.contains(":") && !host.startsWith("[")) host = "[" + host.replaceFirst("%.*", "") + "]";
+        return (settings.tls() == null ? "http://" : "https://") + host + ":" + port;
+    }
+
+    boolean isRunning() {
+        return links != null;
+    }
+
+    @Override
+    public SignedLink link(LinkRequest request) throws AgentException, IOException {
+        Links running = links;
+        if (running == null) throw GatewayService.notRunning();
+        return running.create(request);
+    }
+
+    @GuardedBy("this")
+    private <T extends AutoCloseable> T open(T part) {
+        opened.push(part);
+        return part;
+    }
+
+    @Override
+    public synchronized void close() {
+        links = null;
+        while (!opened.isEmpty()) {
+            try {
+                opened.pop().close();
+            } catch (Exception e) {
+                log.warn("could not close a part of the gateway", e);
+            }
+        }
+    }
+}

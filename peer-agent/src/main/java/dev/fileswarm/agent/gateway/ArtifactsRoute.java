@@ -1,0 +1,135 @@
+package dev.fileswarm.agent.gateway;
+
+import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.tracker.ArtifactClient;
+import dev.fileswarm.agent.tracker.Page;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreePaths;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code /artifacts/OWNER/NAME/VERSION-or-TAG/PATH}, and a listing at each level above. */
+public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker) implements Route {
+    static final String PREFIX = "artifacts";
+
+    private static final int MAX_LISTED_VERSIONS = 1_000;
+
+    @Override
+    public boolean handle(Exchange exchange) throws AgentException, IOException, InterruptedException {
+        List<String> path = exchange.path();
+        if (!path.getFirst().equals(PREFIX)) return false;
+        switch (path.size()) {
+            case 1 -> listOwners(exchange);
+            case 2 -> listArtifacts(exchange, parse(() -> new PeerName(path.get(1))));
+            case 3 -> listVersions(exchange, reference(path, Reference.Tag.LATEST.name()));
+            default -> {
+                try (OpenTree tree = reader.open(reader.resolve(reference(path, path.get(3))))) {
+                    sendEntry(exchange, tree, String.join("/", path.subList(4, path.size())));
+                }
+            }
+        }
+        return true;
+    }
+
+    private void listOwners(Exchange exchange) throws AgentException, IOException {
+        Stream<String> owners =
+                artifactsOf(null).stream().map(artifact -> artifact.owner().value());
+        Listing.send(exchange, "Artifacts", Listing.folders(owners.distinct().sorted()));
+    }
+
+    private void listArtifacts(Exchange exchange, PeerName owner) throws AgentException, IOException {
+        List<ArtifactClient.Artifact> artifacts = artifactsOf(owner);
+        if (artifacts.isEmpty()) throw new Refusal(404, owner + " has no artifacts", "see /artifacts/");
+        Listing.send(
+                exchange,
+                owner.value(),
+                Listing.folders(
+                        artifacts.stream().map(artifact -> artifact.name().value())));
+    }
+
+    private List<ArtifactClient.Artifact> artifactsOf(@Nullable PeerName owner) throws AgentException {
+        try {
+            return Page.all(after -> tracker.list(null, owner, null, after, Page.MAX_LIMIT));
+        } catch (TrackerException e) {
+            throw TrackerProblems.of(e);
+        }
+    }
+
+    private void listVersions(Exchange exchange, Reference artifact) throws AgentException, IOException {
+        Stream<Listing.Row> tags = reader.artifacts().tags(artifact).stream()
+                .map(tag -> Listing.Row.folder(tag.name(), "v" + tag.version()));
+        Stream<Listing.Row> versions = reader.artifacts().versions(artifact, MAX_LISTED_VERSIONS).stream()
+                .map(version -> Listing.Row.folder("v" + version.number(), Count.of(version.files(), "file")));
+        Listing.send(exchange, artifact.toString(), Stream.concat(tags, versions));
+    }
+
+    private static void sendEntry(Exchange exchange, OpenTree tree, String path)
+            throws AgentException, IOException, InterruptedException {
+        TreeEntry entry = tree.follow(path).orElse(null);
+        if (entry instanceof TreeEntry.File file && !exchange.hasTrailingSlash()) {
+            tree.send(exchange, file);
+        } else if (entry instanceof TreeEntry.Folder folder) {
+            sendFolder(exchange, tree, folder);
+        } else {
+            String missing = exchange.hasTrailingSlash() ? " has no folder " : " has no file ";
+            throw new AgentException(
+                    ErrorCode.FILE_NOT_FOUND, tree.version().reference() + missing + TreePaths.quote(path), "");
+        }
+    }
+
+    private static void sendFolder(Exchange exchange, OpenTree tree, TreeEntry.Folder folder)
+            throws AgentException, IOException, InterruptedException {
+        Optional<String> format = exchange.query("format");
+        if (format.isPresent()) {
+            if (!format.get().equals("tar"))
+                throw new Refusal(400, "unknown format " + TreePaths.quote(format.get()), "use ?format=tar");
+            tree.sendTar(exchange, folder);
+            return;
+        }
+        Stream<Listing.Row> archive =
+                Stream.of(new Listing.Row("Download this folder as one tar file", "?format=tar", ""));
+        Stream<Listing.Row> children = tree.index().children(folder.path()).map(child -> row(tree, child));
+        String title = tree.version().reference() + (folder.path().isEmpty() ? "" : "/" + folder.path());
+        Listing.send(exchange, title, Stream.concat(children, archive));
+    }
+
+    /** A link to a folder gets no hyperlink, because a recursive client would follow a cycle for ever. */
+    private static Listing.Row row(OpenTree tree, TreeEntry entry) {
+        String name = TreePaths.name(entry.path());
+        return switch (entry) {
+            case TreeEntry.Folder _ -> Listing.Row.folder(name, "");
+            case TreeEntry.File file -> Listing.Row.file(name, file.sizeBytes());
+            case TreeEntry.Link link ->
+                tree.follow(link.path()).orElse(null) instanceof TreeEntry.File target
+                        ? Listing.Row.file(name, target.sizeBytes())
+                        : new Listing.Row(name + " -> " + link.target(), null, "");
+        };
+    }
+
+    private static Reference reference(List<String> path, String selector) throws AgentException {
+        return parse(() ->
+                Reference.parse(new PeerName(path.get(1)) + "/" + new ArtifactName(path.get(2)) + ":" + selector));
+    }
+
+    private static <T> T parse(Supplier<T> parser) throws AgentException {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException e) {
+            throw new AgentException(
+                    ErrorCode.BAD_REFERENCE,
+                    String.valueOf(e.getMessage()),
+                    "use /artifacts/OWNER/NAME/VERSION/PATH, such as /artifacts/anna/model/latest/config.json");
+        }
+    }
+}

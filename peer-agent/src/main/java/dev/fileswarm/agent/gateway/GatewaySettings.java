@@ -1,0 +1,40 @@
+package dev.fileswarm.agent.gateway;
+
+import dev.fileswarm.agent.gateway.cache.ContentReader;
+import java.net.InetAddress;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a gateway listens, whom it admits and how much it caches.
+ *
+ * @param port 0 for any free port
+ * @param isOpen whether clients need no token on an address other than loopback
+ * @param tls null for plain HTTP
+ * @param url the start of signed links, without a trailing slash; null to derive it from the address
+ */
+public record GatewaySettings(
+        InetAddress bind,
+        int port,
+        long cacheBytes,
+        boolean isOpen,
+        @Nullable TlsFiles tls,
+        @Nullable String url,
+        Bounds bounds) {
+
+    /**
+     * The resources that clients may take.
+     *
+     * @param connections further connections wait in the kernel's queue
+     * @param idleTimeout closes a connection whose client neither asks nor reads
+     */
+    public record Bounds(int connections, Duration idleTimeout, ContentReader.Timeouts sources) {
+        /** The first byte is given up on before the 10 s after which Hugging Face's clients would, so that they see the reason. */
+        public static final Bounds STANDARD = new Bounds(
+                512, Duration.ofSeconds(60), new ContentReader.Timeouts(Duration.ofSeconds(8), Duration.ofSeconds(30)));
+    }
+
+    public boolean needsToken() {
+        return !isOpen && !bind.isLoopbackAddress();
+    }
+}

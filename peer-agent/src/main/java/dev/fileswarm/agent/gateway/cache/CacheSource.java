@@ -1,0 +1,62 @@
+package dev.fileswarm.agent.gateway.cache;
+
+import dev.fileswarm.agent.hash.BlockHasher;
+import dev.fileswarm.agent.model.BlockRun;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Digest;
+import dev.fileswarm.agent.transfer.ChunkWithdrawnException;
+import dev.fileswarm.agent.transfer.ContentSource;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Seeds the cached chunks of one content. Thread-safe. */
+record CacheSource(ChunkCache cache, ContentFolder files) implements ContentSource {
+    @Override
+    public ContentId content() {
+        return files.content();
+    }
+
+    @Override
+    public ChunkSet held() {
+        return cache.stored(content());
+    }
+
+    @Override
+    public void read(BlockRun run, ByteBuffer into) throws IOException {
+        try (ChunkCache.Pin pin = pin(run.chunk())) {
+            pin.read(into, content().layout().offsetOf(run));
+        }
+    }
+
+    @Override
+    public byte @Nullable [] chunkHashes(int first, int count) throws IOException {
+        return files.manifest().map(manifest -> manifest.slice(first, count)).orElse(null);
+    }
+
+    @Override
+    public byte[] blockHashes(ChunkIndex chunk, int first, int count) throws IOException {
+        BlockRun run = new BlockRun(chunk, first, count);
+        byte[] hashes = new byte[Math.multiplyExact(count, Digest.BYTES)];
+        try (ChunkCache.Pin pin = pin(chunk);
+                BlockHasher hasher = BlockHasher.borrow()) {
+            hasher.hash(
+                    pin::read,
+                    content().layout().offsetOf(run),
+                    content().layout().lengthOf(run),
+                    hashes);
+        }
+        return hashes;
+    }
+
+    @Override
+    public void doubted() {
+        cache.doubt(content());
+    }
+
+    private ChunkCache.Pin pin(ChunkIndex chunk) throws ChunkWithdrawnException {
+        return cache.pinIfStored(content(), chunk).orElseThrow(ChunkWithdrawnException::new);
+    }
+}

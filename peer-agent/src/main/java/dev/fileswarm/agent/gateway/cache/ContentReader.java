@@ -1,0 +1,131 @@
+package dev.fileswarm.agent.gateway.cache;
+
+import dev.fileswarm.agent.download.targets.OnDemandTransfers;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.offer.Holdings;
+import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.time.Timers;
+import dev.fileswarm.agent.transfer.ContentSource;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.ByteBufferPool;
+import org.eclipse.jetty.io.RetainableByteBuffer;
+
+/** Reads verified ranges of any content, and owns the cache and its downloads. Thread-safe. */
+public final class ContentReader implements AutoCloseable {
+    private static final int BUFFER_BYTES = 256 << 10;
+    private static final long MAX_POOLED_BYTES = 16 << 20;
+
+    /** An eviction sends every connected peer a whole chunk map, so evictions are announced in batches. */
+    private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(2);
+
+    /**
+     * How long a reader waits while no data arrives.
+     *
+     * @param firstByte before it has passed anything on
+     * @param stall afterwards
+     */
+    public record Timeouts(Duration firstByte, Duration stall) {}
+
+    /** Takes the bytes of a range in order. */
+    @FunctionalInterface
+    public interface Sink {
+        /** Consumes the remaining bytes of a buffer, which is reused afterwards. */
+        void write(ByteBuffer bytes) throws IOException;
+    }
+
+    /** Keeps cached chunks from being evicted until it is closed. */
+    public interface Retention extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** The parts of an agent that know what it holds and can download the rest. */
+    public record Swarm(Library library, Holdings holdings, OnDemandTransfers transfers) {}
+
+    private final Swarm swarm;
+    private final Timeouts timeouts;
+    private final ChunkCache cache;
+    private final Fetches fetches;
+    private final ByteBufferPool buffers =
+            new ArrayByteBufferPool(0, BUFFER_BYTES, BUFFER_BYTES, -1, 0, MAX_POOLED_BYTES);
+    private final Timers maintenance;
+
+    /** Opens the cache and starts seeding it. The scratch folder takes chunks until they are verified. */
+    public ContentReader(Path cacheFolder, Path scratchFolder, long cacheBytes, Timeouts timeouts, Swarm swarm)
+            throws IOException {
+        this.swarm = swarm;
+        this.timeouts = timeouts;
+        this.cache = ChunkCache.open(cacheFolder, cacheBytes, new ChunkCache.Seeding() {
+            @Override
+            public void add(ContentSource source) {
+                swarm.library().serve(source);
+            }
+
+            @Override
+            public void remove(ContentSource source) {
+                swarm.library().forget(source);
+            }
+        });
+        this.fetches = new Fetches(cache, scratchFolder, swarm.transfers());
+        this.maintenance = Timers.start("gateway cache");
+        maintenance.after(Duration.ZERO, this::maintain);
+        maintenance.every(MAINTENANCE_INTERVAL, this::maintain);
+    }
+
+    /**
+     * Passes a range to the sink, fetching what this agent lacks.
+     *
+     * @throws AgentException with {@code NO_SOURCE} if no data arrives in time
+     */
+    public void copy(ContentId content, long offset, long lengthBytes, Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        if (lengthBytes == 0) return;
+        long end = offset + lengthBytes;
+        RetainableByteBuffer buffer = buffers.acquire(BUFFER_BYTES, /* direct= */ true);
+        try (ReadWindow window = new ReadWindow(cache, content, content.layout().chunkAt(end - 1))) {
+            new RangeCopy(content, swarm.library(), fetches, window, timeouts)
+                    .copy(offset, end, buffer.getByteBuffer(), sink);
+        } finally {
+            buffer.release();
+        }
+    }
+
+    /** Whether this agent holds all of a content, in the cache or elsewhere. */
+    public boolean holds(ContentId content) {
+        return swarm.library()
+                .find(content)
+                .filter(source -> source.held().isComplete())
+                .isPresent();
+    }
+
+    /** Retains the cached chunks of a content, which afterwards count as just used. */
+    public Retention retain(ContentId content) {
+        List<ChunkCache.Pin> pins = cache.stored(content)
+                .indexes()
+                .mapToObj(chunk -> cache.pinIfStored(content, new ChunkIndex(chunk)))
+                .flatMap(Optional::stream)
+                .toList();
+        return () -> pins.forEach(ChunkCache.Pin::close);
+    }
+
+    private void maintain() {
+        cache.takeUnannounced().forEach(swarm.holdings()::announce);
+        cache.recordUses();
+    }
+
+    @Override
+    public void close() {
+        maintenance.close();
+        fetches.close();
+        cache.stopSeeding();
+        maintain();
+    }
+}

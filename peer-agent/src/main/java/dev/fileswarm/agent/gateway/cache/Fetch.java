@@ -1,0 +1,150 @@
+package dev.fileswarm.agent.gateway.cache;
+
+import dev.fileswarm.agent.download.targets.OnDemandTransfers;
+import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.selection.Demand;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.store.PartFile;
+import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The one download that fills the cache's demand for a content, however many readers there are. Thread-safe. */
+final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
+    private static final Logger log = LoggerFactory.getLogger(Fetch.class);
+
+    private final ContentId content;
+    private final ChunkCache cache;
+    private final Path scratchFolder;
+    private final Thread thread;
+    private final AtomicLong writes = new AtomicLong();
+    private volatile Runnable wake = () -> {};
+    private volatile @Nullable PartFile part;
+    private volatile @Nullable String waitingFor;
+    private volatile @Nullable AgentException failure;
+
+    /** Creates a download that calls {@code onEnd} as its last action. */
+    Fetch(ContentId content, ChunkCache cache, Path scratchFolder, OnDemandTransfers transfers, Consumer<Fetch> onEnd) {
+        this.content = content;
+        this.cache = cache;
+        this.scratchFolder = scratchFolder;
+        this.thread = Thread.ofVirtual()
+                .name("gateway-fetch-" + content.shortForm())
+                .unstarted(() -> {
+                    try {
+                        run(transfers);
+                    } finally {
+                        onEnd.accept(this);
+                    }
+                });
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run(OnDemandTransfers transfers) {
+        try {
+            transfers.run(content, this);
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.CONTENT_BEING_FETCHED)) waitingFor = e.getMessage();
+            else failure = e;
+        } catch (IOException e) {
+            failure = DiskProblems.of(
+                    e instanceof StoreException known ? known : StoreException.of(e, "write", scratchFolder));
+        } catch (InterruptedException e) {
+            log.debug("The gateway's download of {} was stopped", content);
+        } catch (RuntimeException e) {
+            log.error("The gateway's download of {} failed", content, e);
+            failure = new AgentException(ErrorCode.INTERNAL, "internal error", "see the agent's log");
+        }
+    }
+
+    /** Makes the download read the demand now instead of at its next tick. */
+    void wake() {
+        wake.run();
+    }
+
+    /** Returns a number that grows while data arrives. */
+    long progress() {
+        return writes.get();
+    }
+
+    Optional<String> reasonForWaiting() {
+        return Optional.ofNullable(waitingFor);
+    }
+
+    void requireNoFailure() throws AgentException {
+        AgentException known = failure;
+        if (known != null) throw known;
+    }
+
+    @Override
+    public PartFile openPart() throws IOException {
+        PrivateFiles.createFolder(scratchFolder);
+        PartFile opened = PartFile.open(
+                scratchFolder,
+                content.toString(),
+                content,
+                HashProgress.NONE,
+                path -> new StagedChunks(path, content.layout(), this));
+        part = opened;
+        return opened;
+    }
+
+    /** A chunk is stored before the part file holds it, so one that is held and not stored has been evicted. */
+    @Override
+    public Demand demand(PartFile opened) {
+        ChunkSet evicted = opened.held();
+        evicted.removeAll(cache.stored(content));
+        opened.release(evicted);
+        return cache.demand(content);
+    }
+
+    @Override
+    public void started(Runnable wakeEngine) {
+        wake = wakeEngine;
+    }
+
+    @Override
+    public void waitingFor(@Nullable String reason) {
+        waitingFor = reason;
+    }
+
+    @Override
+    public void preempt() {
+        thread.interrupt();
+        boolean isInterrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        if (isInterrupted) Thread.currentThread().interrupt();
+    }
+
+    @Override
+    public void blocksWritten() {
+        writes.incrementAndGet();
+    }
+
+    @Override
+    public void chunkVerified(ChunkIndex chunk, Path file) throws IOException {
+        cache.store(Objects.requireNonNull(part).manifest().orElseThrow(), chunk, file);
+    }
+}

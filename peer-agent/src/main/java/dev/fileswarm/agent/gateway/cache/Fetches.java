@@ -1,0 +1,56 @@
+package dev.fileswarm.agent.gateway.cache;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.download.targets.OnDemandTransfers;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The running downloads of the cache, at most one for each content. Thread-safe. */
+final class Fetches implements AutoCloseable {
+    private final ChunkCache cache;
+    private final Path scratchFolder;
+    private final OnDemandTransfers transfers;
+
+    @GuardedBy("this")
+    private final Map<ContentId, Fetch> running = new HashMap<>();
+
+    @GuardedBy("this")
+    private boolean isClosed;
+
+    Fetches(ChunkCache cache, Path scratchFolder, OnDemandTransfers transfers) {
+        this.cache = cache;
+        this.scratchFolder = scratchFolder;
+        this.transfers = transfers;
+    }
+
+    /** Returns the download of a content, which is started unless it runs. */
+    synchronized Fetch of(ContentId content) throws AgentException {
+        if (isClosed) throw new AgentException(ErrorCode.AGENT_ENDING, "the gateway is stopping", "");
+        Fetch fetch = running.get(content);
+        if (fetch == null) {
+            fetch = new Fetch(content, cache, scratchFolder, transfers, ended -> remove(content, ended));
+            running.put(content, fetch);
+            fetch.start();
+        }
+        return fetch;
+    }
+
+    private synchronized void remove(ContentId content, Fetch ended) {
+        running.remove(content, ended);
+    }
+
+    @Override
+    public void close() {
+        List<Fetch> fetches;
+        synchronized (this) {
+            isClosed = true;
+            fetches = List.copyOf(running.values());
+        }
+        fetches.forEach(Fetch::preempt);
+    }
+}

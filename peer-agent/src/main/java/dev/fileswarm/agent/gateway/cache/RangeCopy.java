@@ -1,0 +1,124 @@
+package dev.fileswarm.agent.gateway.cache;
+
+import dev.fileswarm.agent.model.BlockRun;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkLayout;
+import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.transfer.ChunkWithdrawnException;
+import dev.fileswarm.agent.transfer.ContentSource;
+import dev.fileswarm.agent.transfer.FileChangedException;
+import dev.fileswarm.agent.transfer.FileInDoubtException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Copies one range of a content to a sink, waiting for each chunk until it is verified. Not thread-safe. */
+final class RangeCopy {
+    private static final Logger log = LoggerFactory.getLogger(RangeCopy.class);
+
+    /** How often a waiting reader looks whether another download of this agent has got its chunk. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private final ContentId content;
+    private final ChunkLayout layout;
+    private final Library library;
+    private final Fetches fetches;
+    private final ReadWindow window;
+    private final ContentReader.Timeouts timeouts;
+    private boolean hasSent;
+
+    RangeCopy(ContentId content, Library library, Fetches fetches, ReadWindow window, ContentReader.Timeouts timeouts) {
+        this.content = content;
+        this.layout = content.layout();
+        this.library = library;
+        this.fetches = fetches;
+        this.window = window;
+        this.timeouts = timeouts;
+    }
+
+    /** Copies the bytes from {@code start} up to {@code end} through a buffer of at least one block. */
+    void copy(long start, long end, ByteBuffer buffer, ContentReader.Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        long position = start;
+        while (position < end) {
+            ChunkIndex chunk = layout.chunkAt(position);
+            if (window.moveTo(chunk, held())) fetches.of(content).wake();
+            long endInChunk = Math.min(end, layout.chunkOffset(chunk) + layout.chunkLength(chunk));
+            while (position < endInChunk) {
+                BlockRun run = runAt(chunk, position, endInChunk, buffer.capacity());
+                long runStart = layout.offsetOf(run);
+                long next = Math.min(endInChunk, runStart + layout.lengthOf(run));
+                if (!tryRead(run, buffer)) awaitAndRead(run, buffer);
+                sink.write(buffer.limit((int) (next - runStart)).position((int) (position - runStart)));
+                hasSent = true;
+                position = next;
+            }
+        }
+    }
+
+    private BlockRun runAt(ChunkIndex chunk, long position, long end, int maxBytes) {
+        long chunkOffset = layout.chunkOffset(chunk);
+        int first = (int) ((position - chunkOffset) / ChunkLayout.BLOCK_BYTES);
+        int endBlock = (int) Math.ceilDiv(end - chunkOffset, ChunkLayout.BLOCK_BYTES);
+        return new BlockRun(chunk, first, Math.min(endBlock - first, maxBytes / ChunkLayout.BLOCK_BYTES));
+    }
+
+    /** Reads from the cache, else from an offered file, a tree or a running download. Returns false if none has the chunk. */
+    private boolean tryRead(BlockRun run, ByteBuffer buffer) throws IOException {
+        buffer.clear().limit((int) layout.lengthOf(run));
+        try {
+            Optional<ChunkCache.Pin> cached = window.pinIfStored(run.chunk());
+            if (cached.isPresent()) {
+                cached.get().read(buffer, layout.offsetOf(run));
+                return true;
+            }
+            Optional<ContentSource> local =
+                    library.find(content).filter(source -> source.held().contains(run.chunk()));
+            if (local.isPresent()) local.get().read(run, buffer);
+            return local.isPresent();
+        } catch (ChunkWithdrawnException | FileChangedException | FileInDoubtException | StoreException e) {
+            log.debug("chunk {} of {} cannot be read locally: {}", run.chunk(), content, e.getMessage());
+            return false;
+        }
+    }
+
+    /** Fails once no data of the content has arrived for the timeout, whichever download it is for. */
+    private void awaitAndRead(BlockRun run, ByteBuffer buffer)
+            throws AgentException, IOException, InterruptedException {
+        long timeoutNanos = (hasSent ? timeouts.stall() : timeouts.firstByte()).toNanos();
+        long deadlineNanos = System.nanoTime() + timeoutNanos;
+        ChunkCache.Pin pin = window.pin(run.chunk());
+        while (true) {
+            Fetch fetch = fetches.of(content);
+            long progress = fetch.progress() + held().size();
+            fetch.wake();
+            pin.await(POLL_INTERVAL);
+            if (tryRead(run, buffer)) return;
+            fetch.requireNoFailure();
+            if (fetch.progress() + held().size() > progress) deadlineNanos = System.nanoTime() + timeoutNanos;
+            else if (System.nanoTime() - deadlineNanos > 0) throw noSource(fetch);
+        }
+    }
+
+    private ChunkSet held() {
+        return library.find(content).map(ContentSource::held).orElseGet(() -> ChunkSet.none(layout.chunkCount()));
+    }
+
+    private static AgentException noSource(Fetch fetch) {
+        String reason = fetch.reasonForWaiting()
+                .orElse("the sources are busy or silent")
+                .replaceFirst("; (waiting|asking again)", "");
+        return new AgentException(
+                ErrorCode.NO_SOURCE,
+                "the data is not available: " + reason,
+                "repeat the request when a peer that holds it is online");
+    }
+}
