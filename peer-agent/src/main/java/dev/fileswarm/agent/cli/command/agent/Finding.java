@@ -23,6 +23,11 @@ record Finding(
         return new Finding(about, true, found, found, null, null);
     }
 
+    /** A hint that does not count as a problem, because its cause may lie with another machine. */
+    static Finding caution(String about, String found, String why, String whatToTry) {
+        return new Finding(about, true, found, found, why, whatToTry);
+    }
+
     static Finding wrong(String about, String found, @Nullable String why, @Nullable String whatToTry) {
         return new Finding(about, false, found, found, why, whatToTry);
     }

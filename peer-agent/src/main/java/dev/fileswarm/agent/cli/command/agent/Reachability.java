@@ -175,7 +175,8 @@ final class Reachability {
                 .filter(peer -> ipVersions(peer.addresses()).size() == 1
                         && !ipVersions(peer.addresses()).equals(own))
                 .findFirst()
-                .map(peer -> wrong(
+                .map(peer -> Finding.caution(
+                        ABOUT,
                         peer.name() + " may be unable to connect to this peer",
                         "this peer is listed only with " + own.iterator().next() + ", and " + peer.name()
                                 + " only with "

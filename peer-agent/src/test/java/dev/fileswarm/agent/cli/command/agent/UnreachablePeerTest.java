@@ -116,14 +116,16 @@ class UnreachablePeerTest {
     }
 
     @Test
-    void a_member_with_only_the_other_ip_version_is_a_problem() throws IOException {
+    void a_member_with_only_the_other_ip_version_gets_a_hint_and_status_zero() throws IOException {
         CommandLineRunner anna = homes.online("anna");
         tracker.peer("anna").host = "192.0.2.8";
         tracker.addPeer("bob", null, true).host = "2001:db8::9";
-        assertThat(problems(anna)).contains("listed only with IPv4, and bob only with IPv6");
+        var doctor = anna.run("doctor");
+        assertThat(doctor.out()).contains("listed only with IPv4, and bob only with IPv6");
+        assertThat(doctor.status()).isZero();
 
         tracker.peer("bob").extraAddresses = List.of("192.0.2.9");
-        assertThat(anna.run("doctor").out()).contains("all is well");
+        assertThat(anna.run("doctor").out()).contains("all is well").doesNotContain("IPv6");
     }
 
     @Test
