@@ -1,16 +1,21 @@
 package dev.fileswarm.agent.subscription;
 
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Objects;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Switches {@code current} and runs the hook. A switch is recorded before it is made, so one that a crash has cut short is
  * completed, and its hook run again, by {@link #resume}. If the hook fails, the former version is activated the same way.
  */
 final class Activation {
+    private static final Logger log = LoggerFactory.getLogger(Activation.class);
+
     private final SubscribedFolder folder;
     private final Subscription subscription;
     private final Hook hook;
@@ -26,40 +31,46 @@ final class Activation {
         Long former = SubscribedFolder.linkedVersion(folder.path())
                 .filter(linked -> linked != version && Files.exists(folder.folderOf(linked)))
                 .orElse(null);
-        FolderState.Switch change =
-                new FolderState.Switch(former, version, goal.counter(), goal.attempt(), /* isRevert= */ false);
+        FolderRecord.Switch change =
+                new FolderRecord.Switch(former, version, goal.counter(), goal.attempt(), /* isRevert= */ false);
         folder.save(folder.state().failed(null).switching(change));
-        resume();
+        folder.link(version);
+        runHook(change);
     }
 
-    /** Completes the pending switch, if there is one. */
+    /** Completes the pending switch, if there is one. One that never reached {@code current} may be outdated, and is dropped. */
     void resume() throws IOException, InterruptedException {
-        for (FolderState.Switch change = folder.state().pending();
-                change != null;
-                change = folder.state().pending()) {
-            Long version = change.to();
-            folder.link(version);
-            Optional<String> problem = version == null ? Optional.empty() : hook.run(folder, version, change);
-            if (problem.isEmpty()) folder.save(folder.state().liveAt(version));
-            else if (change.isRevert())
-                folder.save(withFailedRevert(problem.get()).liveAt(version));
-            else beginRevert(change, problem.get());
-        }
+        FolderRecord.Switch change = folder.state().pending();
+        if (change == null) return;
+        if (change.isRevert())
+            revert(change, Objects.requireNonNull(folder.state().failure()));
+        else if (SubscribedFolder.linkedVersion(folder.path()).equals(Optional.ofNullable(change.to())))
+            runHook(change);
+        else folder.save(folder.state().switching(null));
     }
 
-    private void beginRevert(FolderState.Switch change, String reason) throws IOException {
-        FolderState.Failure failure = FolderState.Failure.of(change.counter(), change.attempt(), subscription, reason);
+    private void runHook(FolderRecord.Switch change) throws IOException, InterruptedException {
+        Optional<String> problem = hook.run(folder, change);
+        if (problem.isEmpty()) {
+            folder.save(folder.state().liveAt(change.to()));
+            return;
+        }
+        FolderRecord.Failure failure =
+                FolderRecord.Failure.of(change.counter(), change.attempt(), subscription, problem.get());
         try {
             folder.save(folder.state().failed(failure).switching(change.reverted()));
-        } finally {
-            folder.link(change.from()); // also if the disk is too full for the record
+        } catch (StoreException e) { // a full disk may be why the hook failed, and must not prevent the revert
+            log.warn("cannot record the failed hook: {}", e.getMessage());
         }
+        revert(change.reverted(), failure);
     }
 
-    private FolderState withFailedRevert(String problem) {
-        FolderState.Failure first = Objects.requireNonNull(folder.state().failure());
-        String reason = first.reason() + "\nafter switching back, " + problem;
-        return folder.state()
-                .failed(new FolderState.Failure(first.counter(), first.attempt(), first.settings(), reason));
+    private void revert(FolderRecord.Switch change, FolderRecord.Failure cause)
+            throws IOException, InterruptedException {
+        folder.link(change.to());
+        FolderRecord.Failure failure = hook.run(folder, change)
+                .map(problem -> cause.followedBy("after switching back, " + problem))
+                .orElse(cause);
+        folder.save(folder.state().failed(failure).liveAt(change.to()));
     }
 }

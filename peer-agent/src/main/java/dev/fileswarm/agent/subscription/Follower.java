@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Keeps the folder of one artifact at its newest goal, on a thread of its own. Thread-safe. */
 final class Follower {
     private static final Logger log = LoggerFactory.getLogger(Follower.class);
+    private static final Duration LOCK_BACKOFF = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /**
@@ -45,7 +46,7 @@ final class Follower {
 
     // Used by the follower's thread only.
     /** Also holds a failure that could not be recorded in the folder. */
-    private FolderState.@Nullable Failure failure;
+    private FolderRecord.@Nullable Failure failure;
 
     private long receivedCounter;
     private long receivedBytes;
@@ -86,6 +87,13 @@ final class Follower {
 
     FollowerStatus status() {
         return status;
+    }
+
+    /** Sets the goal. A live version that has been deleted or unlinked since is restored. */
+    void assign(Goal goal) {
+        status.assign(goal);
+        boolean isLive = status.snapshot().progress().state() == State.LIVE;
+        if (isLive && !SubscribedFolder.linksTo(path, goal.version().number())) status.reconsider(null);
     }
 
     /** Waits for the end after {@link FollowerStatus#stop}. A hook that was cut short runs again at the next start. */
@@ -130,7 +138,7 @@ final class Follower {
             try {
                 converge(goal, folder);
             } catch (AgentException | StoreException e) {
-                if (isShutdown(e)) return;
+                if (status.isStopping() || is(e, ErrorCode.AGENT_ENDING)) return;
                 fail(goal, Reasons.of(e));
                 folder.save(folder.state().failed(failure));
             }
@@ -138,12 +146,19 @@ final class Follower {
             log.debug("{} is not pursued: {}", goal.version().reference(), e.getMessage());
         } catch (AgentException | IOException | RuntimeException e) {
             if (e instanceof RuntimeException) log.error("cannot update {}", path, e);
-            if (!showsFailure(goal)) fail(goal, Reasons.of(e));
+            if (is(e, ErrorCode.FILE_IN_USE)) awaitLock(e);
+            else if (!showsFailure(goal)) fail(goal, Reasons.of(e));
         }
     }
 
-    private boolean isShutdown(Exception problem) {
-        return status.isStopping() || (problem instanceof AgentException refusal && refusal.is(ErrorCode.AGENT_ENDING));
+    /** An earlier follower of this folder may still be stopping. */
+    private void awaitLock(Exception inUse) throws InterruptedException {
+        Thread.sleep(LOCK_BACKOFF);
+        status.reconsider(inUse.getMessage());
+    }
+
+    private static boolean is(Exception problem, ErrorCode code) {
+        return problem instanceof AgentException refusal && refusal.is(code);
     }
 
     private void converge(Goal goal, SubscribedFolder folder) throws AgentException, IOException, InterruptedException {
@@ -155,9 +170,12 @@ final class Follower {
 
         ArtifactVersion version = goal.isHalted() && !folder.isLive(goal.version()) ? goal.fallback() : goal.version();
         if (version != null && !folder.isLive(version)) {
-            versions.discardUnfinished(goal.versionNumbers());
             countReceived(
-                    goal, versions.stage(version, new VersionDownloader(version, status, context.downloadSlots())));
+                    goal,
+                    versions.stage(
+                            version,
+                            goal.versionNumbers(),
+                            new VersionDownloader(version, status, context.downloadSlots())));
             if (!status.isNewest(goal)) return;
             if (goal.maySwitch() || goal.isHalted()) activate(version, goal, activation, folder);
         }
@@ -170,7 +188,7 @@ final class Follower {
         SubscribedFolder.requireUsable(path, artifact); // the download may have taken hours
         if (subscription.onUpdate() != null) status.show(goal, complete(goal, State.STAGED, "the hook is running"));
         activation.activate(version.number(), goal);
-        FolderState.Failure ofHook = folder.state().failure();
+        FolderRecord.Failure ofHook = folder.state().failure();
         if (ofHook == null) context.notices().accept(version.reference() + " is live in " + folder.current());
         else fail(goal, ofHook.reason());
     }
@@ -194,7 +212,7 @@ final class Follower {
     }
 
     private void fail(Goal goal, String reason) {
-        failure = FolderState.Failure.of(goal.counter(), goal.attempt(), subscription, reason);
+        failure = FolderRecord.Failure.of(goal.counter(), goal.attempt(), subscription, reason);
         context.notices()
                 .accept("the update of " + path + " to " + goal.version().reference() + " failed: " + reason);
         status.show(goal, SubscriberProgress.failed(reason));
@@ -202,7 +220,7 @@ final class Follower {
 
     /** Shows the failure of this try, and returns whether there is one. */
     private boolean showsFailure(Goal goal) {
-        FolderState.Failure held = failure;
+        FolderRecord.Failure held = failure;
         if (held == null || !held.holdsFor(goal, subscription)) return false;
         status.show(goal, SubscriberProgress.failed(held.reason()));
         return true;

@@ -59,6 +59,13 @@ final class FollowerStatus {
         onChange.run();
     }
 
+    /** Makes the follower take up its goal again. */
+    synchronized void reconsider(@Nullable String reason) {
+        set(SubscriberProgress.waiting(reason));
+        isNew = true;
+        notifyAll();
+    }
+
     /** Records an assignment that failed verification, which leaves the goal as it is. Returns whether that is news. */
     synchronized boolean refuse(Assignment assignment, String reason) {
         boolean isNews = refused == null || !reason.equals(refusal);

@@ -76,11 +76,17 @@ final class Followers {
         return Optional.ofNullable(followers.get(reference));
     }
 
-    /** A subscription by name takes precedence over a wildcard. */
+    /** A subscription by name takes precedence over a wildcard, for its tag and for its folder. */
     @GuardedBy("this")
     private @Nullable Subscription subscriptionFor(Reference reference) {
         TagPattern named = TagPattern.parse(reference.toString());
-        return subscriptions.getOrDefault(named, subscriptions.get(named.wildcard()));
+        Subscription wildcard = subscriptions.get(named.wildcard());
+        if (wildcard == null || subscriptions.containsKey(named)) return subscriptions.get(named);
+        Path folder = wildcard.folderOf(reference.name());
+        return subscriptions.values().stream()
+                        .anyMatch(other -> other.folderPath().equals(folder))
+                ? null
+                : wildcard;
     }
 
     @GuardedBy("this")

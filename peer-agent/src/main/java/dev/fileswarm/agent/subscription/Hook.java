@@ -40,13 +40,14 @@ final class Hook {
     }
 
     /**
-     * Runs the command, if there is one, and returns why it failed.
+     * Runs the command, if there is one and the switch leads to a version, and returns why it failed.
      *
      * @throws CancellationException if it was ended because the subscription or the agent stops
      */
-    Optional<String> run(SubscribedFolder folder, long version, FolderState.Switch change) throws InterruptedException {
+    Optional<String> run(SubscribedFolder folder, FolderRecord.Switch change) throws InterruptedException {
         String command = subscription.onUpdate();
-        if (command == null) return Optional.empty();
+        Long version = change.to();
+        if (command == null || version == null) return Optional.empty();
         try {
             if (!change.isRevert()) Files.deleteIfExists(folder.hookLog());
             long logStart = folder.hookLog().toFile().length();
@@ -98,7 +99,7 @@ final class Hook {
             if (process.isAlive()) terminate(process);
         }
         if (process.exitValue() == 0) return Optional.empty();
-        // A service manager, or Ctrl-C, signals the command together with the agent. That is no failure of the version.
+        // Ctrl-C signals the command together with the agent. That is no failure of the version.
         if (wasSignalled(process) && stopsSoon()) throw new CancellationException("the agent stops");
         return Optional.of("exited with status " + process.exitValue());
     }

@@ -11,8 +11,8 @@ import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.store.PlainFiles;
-import dev.fileswarm.agent.subscription.FolderState.Condition;
-import dev.fileswarm.agent.subscription.FolderState.Version;
+import dev.fileswarm.agent.subscription.FolderRecord.Condition;
+import dev.fileswarm.agent.subscription.FolderRecord.Version;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,8 +58,27 @@ final class KeptVersions {
         this.notices = notices;
     }
 
-    /** Makes sure that the version is whole on disk, and returns how many bytes that took on the network. */
-    long stage(ArtifactVersion wanted, Downloader downloader) throws AgentException, IOException, InterruptedException {
+    /**
+     * Makes sure that the version is whole on disk, and returns how many bytes that took on the network. Surplus versions are
+     * deleted first only if there is no room otherwise, since the download can reuse their data.
+     *
+     * @param wanted the numbers of the versions that must stay
+     */
+    long stage(ArtifactVersion version, Set<Long> wanted, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        discardUnfinished(wanted);
+        try {
+            return stage(version, downloader);
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.DISK_FULL)
+                    || folder.state().surplus(subscription.keep(), wanted).isEmpty()) throw e;
+            prune(wanted);
+            return stage(version, downloader);
+        }
+    }
+
+    private long stage(ArtifactVersion wanted, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
         requireAllowedSize(wanted);
         Optional<Version> known = known(wanted);
         Version version = known.isPresent() ? known.get() : add(wanted, downloader);

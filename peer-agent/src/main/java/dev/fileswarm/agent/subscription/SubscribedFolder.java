@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <pre>
  * current                  a link to versions/vN, replaced by one rename
  * versions/vN/
- * .fileswarm/state.json    the {@link FolderState}
+ * .fileswarm/state.json    the {@link FolderRecord}
  * .fileswarm/hook.log      the output of the last hook
  * </pre>
  */
@@ -41,9 +41,9 @@ final class SubscribedFolder implements AutoCloseable {
 
     private final Path path;
     private final FileChannel lock;
-    private FolderState state;
+    private FolderRecord state;
 
-    private SubscribedFolder(Path path, FileChannel lock, FolderState state) {
+    private SubscribedFolder(Path path, FileChannel lock, FolderRecord state) {
         this.path = path;
         this.lock = lock;
         this.state = state;
@@ -63,7 +63,7 @@ final class SubscribedFolder implements AutoCloseable {
                         ErrorCode.FILE_IN_USE, "another subscription is updating " + path, "choose another folder");
             }
             SubscribedFolder folder =
-                    new SubscribedFolder(path, lock, read(path).orElseGet(() -> FolderState.empty(artifact)));
+                    new SubscribedFolder(path, lock, read(path).orElseGet(() -> FolderRecord.empty(artifact)));
             lock = null;
             return folder;
         } catch (FileSystemException e) {
@@ -83,7 +83,7 @@ final class SubscribedFolder implements AutoCloseable {
 
     /** Fails if the folder belongs to another artifact, or has a {@code current} that Fileswarm did not make. */
     static void requireUsable(Path path, String artifact) throws AgentException, IOException {
-        Optional<FolderState> state = read(path);
+        Optional<FolderRecord> state = read(path);
         if (state.isPresent() && !Reference.parse(state.get().artifact()).equals(Reference.parse(artifact))) {
             throw new AgentException(
                     ErrorCode.FILE_EXISTS,
@@ -123,14 +123,19 @@ final class SubscribedFolder implements AutoCloseable {
         }
     }
 
+    /** Whether {@code current} points to the version, and that exists. */
+    static boolean linksTo(Path path, long number) {
+        return linkedVersion(path).equals(Optional.of(number)) && Files.exists(path.resolve(CURRENT));
+    }
+
     /** Returns the recorded state; empty if nothing has been recorded. */
-    static Optional<FolderState> read(Path path) throws AgentException, IOException {
+    static Optional<FolderRecord> read(Path path) throws AgentException, IOException {
         Path file = stateFile(path);
         if (!Files.exists(file)) return Optional.empty();
         String problem;
         try {
-            FolderState state = JSON.readValue(Files.readAllBytes(file), FolderState.class);
-            if (state != null && state.format() == FolderState.FORMAT) return Optional.of(state);
+            FolderRecord state = JSON.readValue(Files.readAllBytes(file), FolderRecord.class);
+            if (state != null && state.format() == FolderRecord.FORMAT) return Optional.of(state);
             problem = " is of another release";
         } catch (JacksonException e) {
             problem = " is damaged";
@@ -143,12 +148,12 @@ final class SubscribedFolder implements AutoCloseable {
         return path.resolve(OWN_FOLDER).resolve("state.json");
     }
 
-    FolderState state() {
+    FolderRecord state() {
         return state;
     }
 
     /** Makes a new state durable. */
-    void save(FolderState next) throws IOException {
+    void save(FolderRecord next) throws IOException {
         if (next.equals(state)) return;
         PrivateFiles.write(stateFile(path), JSON.writeValueAsString(next));
         PlainFiles.forceFolder(path.resolve(OWN_FOLDER));
@@ -172,7 +177,7 @@ final class SubscribedFolder implements AutoCloseable {
     }
 
     /** Where the tree of a version is: its folder, or the single file in it. */
-    Path rootOf(FolderState.Version version) {
+    Path rootOf(FolderRecord.Version version) {
         Path folder = folderOf(version.number());
         return version.file() == null ? folder : folder.resolve(version.file());
     }

@@ -144,7 +144,7 @@ final class TrackerSync {
                             .accept(follower.reference(), assignment.move())
                             .withoutCopyCount();
                 stillVerified.put(assignment.move(), version);
-                follower.status().assign(goal(assignment, version, follower.reference()));
+                follower.assign(goal(assignment, version, follower.reference()));
             } catch (AgentException e) {
                 if (e.kind() == AgentException.Kind.INTEGRITY) refuse(follower, assignment, Reasons.of(e));
                 else log.info("{} is not verified yet: {}", follower.reference(), e.getMessage());

@@ -31,7 +31,7 @@ final class VersionFiles implements AutoCloseable {
     }
 
     /** Returns empty if the version is missing, or the agent has no record of it, as after {@code withdraw}. */
-    static Optional<VersionFiles> open(HeldTrees held, SubscribedFolder folder, FolderState.Version version)
+    static Optional<VersionFiles> open(HeldTrees held, SubscribedFolder folder, FolderRecord.Version version)
             throws IOException {
         Path root = folder.rootOf(version);
         if (Files.isSymbolicLink(folder.folderOf(version.number()))

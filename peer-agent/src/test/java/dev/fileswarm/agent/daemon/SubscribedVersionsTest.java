@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.store.SmallDisk;
@@ -151,6 +152,72 @@ class SubscribedVersionsTest extends SubscriberFixture {
                 agents.stop("ben");
             }
         }
+    }
+
+    @Test
+    void a_version_that_never_went_live_makes_room_for_its_fix() throws Exception {
+        try (SmallDisk _ = SmallDisk.mount(Files.createDirectory(into), 8 << 10)) {
+            try {
+                subscribe(1, null);
+                rollOut("one");
+                Files.write(source.resolve("weights"), TestTree.randomBytes(2, WEIGHTS_BYTES));
+                push("bad");
+                tracker.assign(APP, "canary", 0, false);
+                await(State.STAGED, 2);
+
+                Files.write(source.resolve("weights"), TestTree.randomBytes(3, WEIGHTS_BYTES));
+                rollOut("fixed");
+                awaitVersions("v3");
+            } finally {
+                agents.stop("ben");
+            }
+        }
+    }
+
+    @Test
+    void a_deleted_folder_is_restored() throws Exception {
+        subscribe(2, null);
+        rollOut("one");
+        Folders.deleteRecursively(into);
+
+        subscribe(2, null);
+
+        await(State.LIVE, 1);
+        assertThat(current()).isEqualTo("one");
+    }
+
+    @Test
+    void another_link_to_a_shared_file_does_not_disturb_a_download() throws Exception {
+        subscribe(2, null);
+        rollOut("one");
+        agents.agent("ben").limit(new Limits(null, 500_000L));
+        Files.write(source.resolve("extra"), TestTree.randomBytes(2, 4 << 20));
+        push("two");
+        tracker.release(APP);
+        await(status -> status.progress().state() == State.DOWNLOADING
+                && status.progress().bytesDone() > WEIGHTS_BYTES);
+
+        Files.createLink(folder.resolve("backup"), version(1).resolve("weights"));
+        agents.agent("ben").limit(new Limits(null, 1L << 30));
+
+        await(State.LIVE, 2);
+    }
+
+    @Test
+    void a_wildcard_leaves_the_folder_of_another_subscription_alone() throws Exception {
+        ben().subscribe(Subscription.of("anna/*", folder.toString()));
+        into = folder.resolve("app");
+        ben().subscribe(Subscription.of(APP + ":stable", into.toString()));
+        push("one");
+        agents.push(source, "other");
+        tracker.release(APP);
+        tracker.release("anna/other");
+
+        await(State.LIVE, 1);
+        assertThat(ben().list())
+                .extracting(SubscriptionStatus::artifact)
+                .containsExactly("anna/other", APP + ":stable");
+        assertThat(into).isEmptyDirectory();
     }
 
     @Test

@@ -217,7 +217,13 @@ final class TreeTarget implements JobTarget {
         staged.complete(manifest, update.plan().orElse(null), request.umask(), (_, _) -> job.requireWanted());
         update.beginReplacing();
         part.finish(request.force(), needed);
-        seeder.seed(arrival, staged.metadata(), manifest);
+        // The tree is in place, so it gets its record even if the download was cancelled during the sync.
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            seeder.seed(arrival, staged.metadata(), manifest);
+        } finally {
+            if (wasInterrupted) Thread.currentThread().interrupt();
+        }
     }
 
     private JobResult delivered(FetchReport ofBody, TreeDownload download, FileProgress files, TreeIndex index) {

@@ -3,35 +3,55 @@ package dev.fileswarm.agent.tree.staging;
 import dev.fileswarm.agent.hash.StreamHasher;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.FileIdentity;
 import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 
 /** Reads the files that an update keeps. They stay the user's meanwhile, so nothing is passed on from one that changes. Thread-safe. */
 final class KeptData {
-    private final long openedNanos;
+    private final BiPredicate<TreeEntry.File, FileIdentity> isUnchanged;
     private final Set<Integer> provenFiles = ConcurrentHashMap.newKeySet();
 
-    /** Takes the time at which the staging folder was opened, by the clock of its file system. */
-    KeptData(long openedNanos) {
-        this.openedNanos = openedNanos;
+    private KeptData(BiPredicate<TreeEntry.File, FileIdentity> isUnchanged) {
+        this.isUnchanged = isUnchanged;
     }
 
-    void read(Path path, long offset, ByteBuffer into) throws IOException {
+    /** Takes the time at which the staging folder was opened, by the clock of its file system. */
+    static KeptData inTarget(long openedNanos) {
+        return new KeptData((_, identity) -> identity.changedNanos() <= openedNanos);
+    }
+
+    /** Goes by the mtimes that the links have now, since their ctimes change whenever another version is removed. */
+    static KeptData linked(TreeIndex index, BitSet kept, Path content) throws IOException {
+        long[] modifiedNanos = new long[index.fileCount()];
+        for (TreeEntry.File file : index.files()) {
+            if (kept.get(file.number()))
+                modifiedNanos[file.number()] = FileIdentity.of(
+                                BodyRange.locate(index, content, file), LinkOption.NOFOLLOW_LINKS)
+                        .modifiedNanos();
+        }
+        return new KeptData((file, identity) -> identity.modifiedNanos() == modifiedNanos[file.number()]);
+    }
+
+    void read(Path path, TreeEntry.File file, long offset, ByteBuffer into) throws IOException {
         try (SteadyFile opened = SteadyFile.openForReading(path)) {
             opened.read(into, offset);
         }
-        requireUnchanged(path);
+        requireUnchanged(path, file);
     }
 
-    FileIdentity requireUnchanged(Path path) throws IOException {
+    FileIdentity requireUnchanged(Path path, TreeEntry.File file) throws IOException {
         FileIdentity identity = FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS);
-        if (identity.changedNanos() > openedNanos) throw changed(path);
+        if (!isUnchanged.test(file, identity)) throw changed(path);
         return identity;
     }
 
@@ -42,7 +62,7 @@ final class KeptData {
      */
     boolean has(Path path, TreeEntry.File file, long offset, ByteBuffer received) throws IOException {
         ByteBuffer found = ByteBuffer.allocate(received.remaining());
-        read(path, offset, found);
+        read(path, file, offset, found);
         if (found.flip().equals(received)) return true;
         if (!provenFiles.contains(file.number())) {
             if (!new StreamHasher().hash(path, LinkOption.NOFOLLOW_LINKS).equals(file.content())) throw changed(path);

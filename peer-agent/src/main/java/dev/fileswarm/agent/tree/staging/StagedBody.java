@@ -63,7 +63,9 @@ final class StagedBody {
         this.areKeptLinked = untouched.base() != null;
         this.written = untouched.written(selected);
         this.spill = new Spill(staging.spill());
-        this.keptData = new KeptData(FileIdentity.of(staging.untouched()).changedNanos());
+        this.keptData = areKeptLinked
+                ? KeptData.linked(index, kept, content)
+                : KeptData.inTarget(FileIdentity.of(staging.untouched()).changedNanos());
         if (staging.isResumed()) created.set(0, index.fileCount());
     }
 
@@ -105,7 +107,7 @@ final class StagedBody {
 
             @Override
             public void kept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                keptData.read(path, fileOffset, part);
+                keptData.read(path, file, fileOffset, part);
             }
 
             @Override
@@ -131,7 +133,7 @@ final class StagedBody {
     void recordLinkedFiles(FileIdentityTable identities) throws IOException {
         for (TreeEntry.File file : index.files()) {
             if (kept.get(file.number()))
-                identities.put(file.number(), keptData.requireUnchanged(BodyRange.locate(index, content, file)));
+                identities.put(file.number(), keptData.requireUnchanged(BodyRange.locate(index, content, file), file));
         }
     }
 

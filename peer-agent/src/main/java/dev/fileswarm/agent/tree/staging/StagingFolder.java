@@ -141,14 +141,13 @@ record StagingFolder(Path path, boolean isResumed) {
         }
     }
 
-    /** An interrupted {@link TreePlacement} or an earlier {@link LinkPlan} leaves files that have other names, and must not be written through. */
+    /** An interrupted {@link TreePlacement} or an earlier {@link LinkPlan} leaves files that may be read-only or have other names, which must not be written through. */
     private void detach(Path staged) throws IOException {
         if (!Files.exists(staged, LinkOption.NOFOLLOW_LINKS)) return;
-        if ((int) Files.getAttribute(staged, "unix:nlink", LinkOption.NOFOLLOW_LINKS) == 1) return;
-        Path copy = Files.copy(staged, scratch());
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(copy);
-        if (permissions.add(PosixFilePermission.OWNER_WRITE)) Files.setPosixFilePermissions(copy, permissions);
-        Placement.replacing(copy, staged);
+        if ((int) Files.getAttribute(staged, "unix:nlink", LinkOption.NOFOLLOW_LINKS) > 1)
+            Placement.replacing(Files.copy(staged, scratch()), staged);
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(staged, LinkOption.NOFOLLOW_LINKS);
+        if (permissions.add(PosixFilePermission.OWNER_WRITE)) Files.setPosixFilePermissions(staged, permissions);
     }
 
     private static String describe(TreeSelection selection) {

@@ -25,13 +25,14 @@ record FolderGrant(Path root, UserPrincipal account) {
     /**
      * Grants a folder that is missing, empty, or the account's already.
      *
-     * @return whether the unit has changed, so that a running service needs a restart
+     * @return whether a running service needs a restart
      */
     boolean grant(Path folder) throws IOException {
         if (Files.isSymbolicLink(folder))
             throw refused(folder, "it is a symbolic link", "name the folder that it points to");
         if (Files.exists(folder) && !Files.isDirectory(folder))
             throw refused(folder, "it is not a folder", "choose another folder");
+        boolean isNew = !Files.exists(folder);
         create(folder);
         if (!Files.getOwner(folder).equals(account)) {
             if (!isEmpty(folder)) {
@@ -45,7 +46,8 @@ record FolderGrant(Path root, UserPrincipal account) {
                     .setOwner(account);
         }
         Path real = folder.toRealPath();
-        return READ_ONLY.stream().map(root::resolve).anyMatch(real::startsWith) && addWritablePath(real);
+        // The exemption is a mount, which a running service lacks for a folder that has been made anew.
+        return READ_ONLY.stream().map(root::resolve).anyMatch(real::startsWith) && (addWritablePath(real) || isNew);
     }
 
     /** The service and the programs that read the folder must be able to enter it, whatever root's umask is. */

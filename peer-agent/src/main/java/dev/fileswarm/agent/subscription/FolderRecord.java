@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param live the version whose hook has succeeded last; null for none
  * @param pending a switch that has begun and whose hook has not ended; null for none
  */
-record FolderState(
+record FolderRecord(
         int format,
         String artifact,
         List<Version> versions,
@@ -67,6 +67,10 @@ record FolderState(
             return new Failure(counter, attempt, hash(subscription), reason);
         }
 
+        Failure followedBy(String more) {
+            return new Failure(counter, attempt, settings, reason + "\n" + more);
+        }
+
         boolean holdsFor(Goal goal, Subscription subscription) {
             return counter == goal.counter() && attempt == goal.attempt() && settings == hash(subscription);
         }
@@ -80,13 +84,13 @@ record FolderState(
         }
     }
 
-    FolderState {
+    FolderRecord {
         Objects.requireNonNull(artifact);
         versions = List.copyOf(versions);
     }
 
-    static FolderState empty(String artifact) {
-        return new FolderState(FORMAT, artifact, List.of(), null, null, null);
+    static FolderRecord empty(String artifact) {
+        return new FolderRecord(FORMAT, artifact, List.of(), null, null, null);
     }
 
     Optional<Version> find(long number) {
@@ -94,33 +98,33 @@ record FolderState(
     }
 
     /** Replaces the entry of a version in place, or adds it at the end. */
-    FolderState with(Version version) {
+    FolderRecord with(Version version) {
         List<Version> changed = new ArrayList<>(versions);
         if (find(version.number()).isEmpty()) changed.add(version);
         changed.replaceAll(other -> other.number() == version.number() ? version : other);
-        return new FolderState(format, artifact, changed, live, pending, failure);
+        return new FolderRecord(format, artifact, changed, live, pending, failure);
     }
 
-    FolderState without(long number) {
+    FolderRecord without(long number) {
         List<Version> rest =
                 versions.stream().filter(version -> version.number() != number).toList();
-        return new FolderState(format, artifact, rest, live, pending, failure);
+        return new FolderRecord(format, artifact, rest, live, pending, failure);
     }
 
-    FolderState switching(Switch begun) {
-        return new FolderState(format, artifact, versions, live, begun, failure);
+    FolderRecord switching(@Nullable Switch begun) {
+        return new FolderRecord(format, artifact, versions, live, begun, failure);
     }
 
     /** Ends the pending switch at a version. */
-    FolderState liveAt(@Nullable Long number) {
+    FolderRecord liveAt(@Nullable Long number) {
         List<Version> byRecency = versions.stream()
                 .sorted(Comparator.comparing(version -> !Objects.equals(version.number(), number)))
                 .toList();
-        return new FolderState(format, artifact, byRecency, number, null, failure);
+        return new FolderRecord(format, artifact, byRecency, number, null, failure);
     }
 
-    FolderState failed(@Nullable Failure newFailure) {
-        return new FolderState(format, artifact, versions, live, pending, newFailure);
+    FolderRecord failed(@Nullable Failure newFailure) {
+        return new FolderRecord(format, artifact, versions, live, pending, newFailure);
     }
 
     /** The versions that retention removes: all but the live one, the wanted ones, and the first {@code keep} complete ones. */
