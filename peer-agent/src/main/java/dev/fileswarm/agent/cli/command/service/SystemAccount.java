@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.ParseResult;
 
@@ -31,6 +32,10 @@ public final class SystemAccount {
     /** The account can read its processes' environment, so root's other variables are withheld. */
     private static final Set<String> PASSED_VARIABLES =
             Set.of("PATH", "TERM", "COLUMNS", "NO_COLOR", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "FILESWARM_JAVA_OPTS");
+
+    /** Passed to {@code import} alone, which would otherwise silently use another hub, or no token or proxy. */
+    private static final Pattern IMPORT_VARIABLES =
+            Pattern.compile("HF_ENDPOINT|HF_TOKEN|SSL_CERT_FILE|REQUESTS_CA_BUNDLE|(?i:(http|https|all|no)_proxy)");
 
     private SystemAccount() {}
 
@@ -114,6 +119,12 @@ public final class SystemAccount {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
         builder.environment().putAll(environment(tools.environment(), installation));
+        if ("import".equals(GlobalOptions.commandWord(arguments))) {
+            tools.environment().forEach((name, value) -> {
+                if (IMPORT_VARIABLES.matcher(name).matches())
+                    builder.environment().put(name, value);
+            });
+        }
         return builder;
     }
 

@@ -43,6 +43,23 @@ class SystemAccountTest {
     }
 
     @Test
+    void only_import_is_given_the_hubs_variables() throws IOException {
+        fakes.add("setpriv", "exit 0");
+        Installation installation =
+                new Installation(fakes.add("fileswarm", "exit 0"), Path.of("/opt"), Path.of("/jre"));
+        SystemTools root = new SystemTools(
+                Map.of("PATH", fakes.path(), "HF_TOKEN", "hub", "https_proxy", "proxy:1", "API_TOKEN", "secret"));
+
+        assertThat(SystemAccount.relay(root, installation, List.of("--system", "import", "hf://a/b"))
+                        .environment())
+                .containsKeys("HF_TOKEN", "https_proxy")
+                .doesNotContainKey("API_TOKEN");
+        assertThat(SystemAccount.relay(root, installation, List.of("--system", "search", "import"))
+                        .environment())
+                .doesNotContainKeys("HF_TOKEN", "https_proxy");
+    }
+
+    @Test
     void an_ordinary_user_is_refused() throws IOException {
         fakes.add("id", "echo 1000");
 
