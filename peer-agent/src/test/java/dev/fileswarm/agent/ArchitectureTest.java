@@ -131,6 +131,7 @@ class ArchitectureTest {
                             "subscription",
                             "gateway",
                             "gateway.cache",
+                            "gateway.hub",
                             "service",
                             "people",
                             "offer",
@@ -176,6 +177,8 @@ class ArchitectureTest {
                             "transfer",
                             "model",
                             "time")),
+            Map.entry(
+                    "gateway.hub", Set.of("gateway", "hub", "artifact", "tree", "service", "tracker", "model", "time")),
             Map.entry("gateway", Set.of("gateway.cache", "artifact", "tree", "service", "store", "tracker", "model")),
             Map.entry("localapi", Set.of("service", "daemon", "store")),
             Map.entry("page", Set.of("localapi", "service", "time")),

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.gateway.Links;
 import dev.fileswarm.agent.gateway.OfferedFiles;
 import dev.fileswarm.agent.gateway.Route;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.gateway.hub.HubRoutes;
 import dev.fileswarm.agent.offer.Holdings;
 import dev.fileswarm.agent.serve.Library;
 import dev.fileswarm.agent.service.AgentException;
@@ -21,6 +22,7 @@ import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.SignedLink;
+import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.transport.tcp.MachineAddresses;
 import java.io.IOException;
@@ -87,7 +89,8 @@ public final class Gateways implements GatewayService, AutoCloseable {
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             List<Route> routes = List.of(
                     new FilesRoute(offers, reader),
-                    new ArtifactsRoute(artifacts, parts.tracker().artifacts()));
+                    new ArtifactsRoute(artifacts, parts.tracker().artifacts()),
+                    new HubRoutes(artifacts, settings.trusted(), Clock.system()));
             int port = open(GatewayServer.start(settings, token, routes)).port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
             links = new Links(

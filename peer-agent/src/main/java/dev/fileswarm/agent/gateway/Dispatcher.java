@@ -68,7 +68,9 @@ final class Dispatcher extends Handler.Abstract {
     }
 
     private void route(Exchange exchange) throws AgentException, IOException, InterruptedException {
-        if (!exchange.isHead() && !exchange.method().equals("GET")) {
+        boolean isQuery = exchange.method().equals("POST")
+                && routes.stream().anyMatch(route -> route.takesPostedQuery(exchange.path()));
+        if (!exchange.isHead() && !exchange.method().equals("GET") && !isQuery) {
             exchange.setHeader("Allow", "GET, HEAD");
             throw new Refusal(405, "the gateway is read-only", "to publish, use fileswarm push");
         }

@@ -19,6 +19,8 @@ import org.eclipse.jetty.server.Response;
 
 /** One request and its response. Writes block. Not thread-safe. */
 public final class Exchange {
+    private static final int MAX_FORM_BYTES = 256 * 1024;
+
     private final Request request;
     private final Response response;
     private final List<String> path;
@@ -85,14 +87,24 @@ public final class Exchange {
         return Objects.requireNonNullElse(request.getHttpURI().getPath(), "");
     }
 
-    /** The first value of a query parameter; empty if there is none or it is malformed. */
+    /** The first well-formed value of a query parameter. */
     public Optional<String> query(String name) {
-        return Stream.of(Objects.requireNonNullElse(request.getHttpURI().getQuery(), "")
-                        .split("&"))
+        return values(Objects.requireNonNullElse(request.getHttpURI().getQuery(), ""), name)
+                .findFirst();
+    }
+
+    /** Reads the body as a URL-encoded form, and returns the well-formed values of a field. */
+    public List<String> formValues(String name) throws AgentException, IOException {
+        byte[] form = Content.Source.asInputStream(request).readNBytes(MAX_FORM_BYTES + 1);
+        if (form.length > MAX_FORM_BYTES) throw new Refusal(413, "the form is too large", "send several smaller ones");
+        return values(new String(form, StandardCharsets.UTF_8), name).toList();
+    }
+
+    private static Stream<String> values(String parameters, String name) {
+        return Stream.of(parameters.split("&"))
                 .map(parameter -> parameter.split("=", 2))
                 .filter(parts -> parts[0].equals(name))
-                .findFirst()
-                .flatMap(parts -> decode(parts.length == 2 ? parts[1] : ""));
+                .flatMap(parts -> decode(parts.length == 2 ? parts[1] : "").stream());
     }
 
     /** A header of the request. The values of a repeated header are joined with commas. */

@@ -1,8 +1,10 @@
 package dev.fileswarm.agent.gateway;
 
 import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.model.PeerName;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOpen whether clients need no token on an address other than loopback
  * @param tls null for plain HTTP
  * @param url the start of signed links, without a trailing slash; null to derive it from the address
+ * @param trusted the members whose imports are served under their names on the Hugging Face hub, in order of precedence
  */
 public record GatewaySettings(
         InetAddress bind,
@@ -20,6 +23,7 @@ public record GatewaySettings(
         boolean isOpen,
         @Nullable TlsFiles tls,
         @Nullable String url,
+        List<PeerName> trusted,
         Bounds bounds) {
 
     /**

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway;
 
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
+import java.util.List;
 
 /** Answers the GET and HEAD requests for some paths, after the access check. Each call has a virtual thread of its own. */
 @FunctionalInterface
@@ -12,4 +13,9 @@ public interface Route {
      * @throws AgentException to answer with its text, and a status that follows from its kind
      */
     boolean handle(Exchange exchange) throws AgentException, IOException, InterruptedException;
+
+    /** Whether this route also answers POST at a path, because its clients send a read-only query as a form. */
+    default boolean takesPostedQuery(List<String> path) {
+        return false;
+    }
 }

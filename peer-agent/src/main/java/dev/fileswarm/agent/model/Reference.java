@@ -85,7 +85,12 @@ public record Reference(@Nullable PeerName owner, ArtifactName name, Selector se
         }
     }
 
-    private static Selector parseSelector(String text) {
+    /**
+     * Parses a version such as {@code v7}, or a tag.
+     *
+     * @throws IllegalArgumentException if the text is neither
+     */
+    public static Selector parseSelector(String text) {
         if (!LOOKS_LIKE_VERSION.matcher(text).matches()) return new Tag(text);
         if (!text.matches("v[1-9][0-9]{0,14}")) {
             throw new IllegalArgumentException("invalid version " + quote(text)

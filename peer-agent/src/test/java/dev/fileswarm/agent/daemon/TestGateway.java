@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The gateway of an in-process agent, with a client. */
@@ -45,7 +46,7 @@ final class TestGateway implements AutoCloseable {
 
     static GatewaySettings settings(
             String bind, long cacheBytes, boolean isOpen, TlsFiles tls, GatewaySettings.Bounds bounds) {
-        return new GatewaySettings(InetAddress.ofLiteral(bind), 0, cacheBytes, isOpen, tls, null, bounds);
+        return new GatewaySettings(InetAddress.ofLiteral(bind), 0, cacheBytes, isOpen, tls, null, List.of(), bounds);
     }
 
     static GatewaySettings.Bounds bounds(Duration firstByte, Duration stall) {

@@ -6,12 +6,15 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.gateway.TlsFiles;
+import dev.fileswarm.agent.model.PeerName;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +63,12 @@ public final class GatewayOptions {
     @Nullable
     String url;
 
+    @Option(
+            names = "--trust",
+            paramLabel = "NAME",
+            description = "Serve this member's imports under their Hugging Face names (repeatable).")
+    List<String> trust = new ArrayList<>();
+
     /** Returns the gateway that the settings ask every agent of the home to run; empty unless they give its port. */
     public static Optional<GatewaySettings> configured(Invocation invocation) {
         return invocation.config().text("gateway-port").map(_ -> new GatewayOptions().settings(invocation));
@@ -79,6 +88,7 @@ public final class GatewayOptions {
                 isOpen || config.flag("gateway-open"),
                 tls(invocation),
                 value("url", url, config).map(GatewayOptions::baseUrl).orElse(null),
+                trusted(config),
                 GatewaySettings.Bounds.STANDARD);
     }
 
@@ -93,6 +103,24 @@ public final class GatewayOptions {
         if (option != null) return Optional.of(new Value(option, "--" + name, true));
         String key = "gateway-" + name;
         return config.text(key).map(text -> new Value(text, config.locate(key), false));
+    }
+
+    private List<PeerName> trusted(Config config) {
+        boolean isOption = !trust.isEmpty();
+        String key = "gateway-trust";
+        return (isOption ? trust : config.texts(key))
+                .stream()
+                        .map(name -> member(new Value(name, isOption ? "--trust" : config.locate(key), isOption)))
+                        .distinct()
+                        .toList();
+    }
+
+    private static PeerName member(Value value) {
+        try {
+            return new PeerName(value.text());
+        } catch (IllegalArgumentException e) {
+            throw value.invalid("name", "name one member, as fileswarm who lists it");
+        }
     }
 
     private static InetAddress address(Value value) {

@@ -38,6 +38,7 @@ public final class Config {
             "gateway-tls-cert",
             "gateway-tls-key",
             "gateway-url",
+            "gateway-trust",
             "bind",
             "limit-down",
             "limit-up",

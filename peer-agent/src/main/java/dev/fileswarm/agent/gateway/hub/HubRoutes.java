@@ -1,0 +1,181 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.gateway.ArtifactReader;
+import dev.fileswarm.agent.gateway.Exchange;
+import dev.fileswarm.agent.gateway.OpenTree;
+import dev.fileswarm.agent.gateway.Route;
+import dev.fileswarm.agent.hub.HubSource;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreePaths;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Answers the requests of the hub's clients. No answer mentions Xet, or a client would go past the gateway. Thread-safe. */
+public final class HubRoutes implements Route {
+    private static final int PAGE_ENTRIES = 1_000;
+
+    /** A larger repository is described without its files, and clients then page through its tree. */
+    private static final int MAX_SIBLINGS = 10_000;
+
+    private static final String COMMIT_HEADER = "X-Repo-Commit";
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final ArtifactReader reader;
+    private final Repositories repositories;
+    private final RevisionCache revisions;
+    private final Listings listings = new Listings();
+
+    private record Sibling(String rfilename, long size, String blobId) {}
+
+    private record Ref(String name, String ref, String targetCommit) {}
+
+    /**
+     * Creates the routes.
+     *
+     * @param trusted the members whose imports are served under their hub names, in order of precedence
+     */
+    public HubRoutes(ArtifactReader reader, List<PeerName> trusted, Clock clock) {
+        this.reader = reader;
+        this.repositories = new Repositories(reader.artifacts(), trusted);
+        this.revisions = new RevisionCache(repositories, clock);
+    }
+
+    @Override
+    public boolean handle(Exchange exchange) throws AgentException, IOException, InterruptedException {
+        HubRequest request = HubRequest.parse(exchange.path()).orElse(null);
+        if (request == null) return false;
+        try {
+            switch (request.operation()) {
+                case INFO -> sendInfo(exchange, request);
+                case REFS -> sendRefs(exchange, request);
+                case TREE -> sendTree(exchange, request);
+                case PATHS -> sendPaths(exchange, request);
+                case FILE -> sendFile(exchange, request);
+            }
+        } catch (NotFoundException e) {
+            String message = String.valueOf(e.getMessage());
+            exchange.setHeader("X-Error-Code", e.code());
+            exchange.setHeader("X-Error-Message", message); // the answer to HEAD has no body
+            send(exchange, 404, Map.of("error", message));
+        }
+        return true;
+    }
+
+    @Override
+    public boolean takesPostedQuery(List<String> path) {
+        return HubRequest.parse(path)
+                .filter(request -> request.operation() == HubRequest.Operation.PATHS)
+                .isPresent();
+    }
+
+    private void sendInfo(Exchange exchange, HubRequest request)
+            throws NotFoundException, AgentException, IOException, InterruptedException {
+        Revision revision = revisions.resolve(request);
+        Map<String, Object> info = new LinkedHashMap<>();
+        info.put("id", request.id());
+        info.put("sha", revision.sha());
+        info.put("lastModified", revision.version().time().toString());
+        info.put("private", false);
+        info.put("gated", false);
+        info.put("tags", List.of());
+        try (OpenTree tree = reader.open(revision.version())) {
+            List<Listing.Entry> entries =
+                    listings.of(tree, revision).page("", /* isRecursive= */ true, "", MAX_SIBLINGS + 1);
+            if (entries.size() <= MAX_SIBLINGS) info.put("siblings", siblings(entries));
+        }
+        send(exchange, 200, info);
+    }
+
+    private static List<Sibling> siblings(List<Listing.Entry> entries) {
+        return entries.stream()
+                .filter(Listing.Entry::describesFile)
+                .map(file -> new Sibling(file.path(), file.size(), file.oid()))
+                .toList();
+    }
+
+    private void sendRefs(Exchange exchange, HubRequest request) throws NotFoundException, AgentException, IOException {
+        List<Ref> branches = new ArrayList<>();
+        List<Ref> tags = new ArrayList<>();
+        repositories.refs(request).forEach((name, sha) -> {
+            if (name.equals(HubSource.DEFAULT_BRANCH)) branches.add(new Ref(name, "refs/heads/" + name, sha));
+            else tags.add(new Ref(name, "refs/tags/" + name, sha));
+        });
+        send(
+                exchange,
+                200,
+                Map.of("branches", branches, "tags", tags, "converts", List.of(), "pullRequests", List.of()));
+    }
+
+    private void sendTree(Exchange exchange, HubRequest request)
+            throws NotFoundException, AgentException, IOException, InterruptedException {
+        Revision revision = revisions.resolve(request);
+        String folder = request.path();
+        boolean isRecursive = exchange.query("recursive")
+                .filter(value -> value.matches("(?i)true|1"))
+                .isPresent();
+        String after = exchange.query("cursor")
+                .filter(path -> TreePaths.compare(path, folder) > 0)
+                .orElse(folder);
+        try (OpenTree tree = reader.open(revision.version())) {
+            Listing listing = listings.of(tree, revision);
+            if (!listing.hasFolder(folder)) throw NotFoundException.ofEntry(request, revision);
+            List<Listing.Entry> page = listing.page(folder, isRecursive, after, PAGE_ENTRIES + 1);
+            if (page.size() > PAGE_ENTRIES) {
+                page.removeLast();
+                String next = treeUrl(exchange, request, revision) + "?recursive=" + isRecursive + "&cursor="
+                        + Exchange.encode(page.getLast().path());
+                exchange.setHeader("Link", "<" + next + ">; rel=\"next\"");
+            }
+            send(exchange, 200, page);
+        }
+    }
+
+    /** Names the revision by its hash, so that all pages are of one version even if a tag moves meanwhile. */
+    private static String treeUrl(Exchange exchange, HubRequest request, Revision revision) {
+        List<String> segments = new ArrayList<>(List.of("api", request.type().plural()));
+        segments.addAll(List.of(request.id().split("/", -1)));
+        segments.addAll(List.of("tree", revision.sha()));
+        if (!request.path().isEmpty()) segments.addAll(List.of(request.path().split("/", -1)));
+        return segments.stream().map(Exchange::encode).collect(Collectors.joining("/", exchange.origin() + "/", ""));
+    }
+
+    /** Describes those of the posted paths that exist. */
+    private void sendPaths(Exchange exchange, HubRequest request)
+            throws NotFoundException, AgentException, IOException, InterruptedException {
+        List<String> paths = exchange.formValues("paths");
+        Revision revision = revisions.resolve(request);
+        try (OpenTree tree = reader.open(revision.version())) {
+            Listing listing = listings.of(tree, revision);
+            send(
+                    exchange,
+                    200,
+                    paths.stream()
+                            .flatMap(path -> listing.describe(path).stream())
+                            .toList());
+        }
+    }
+
+    private void sendFile(Exchange exchange, HubRequest request)
+            throws NotFoundException, AgentException, IOException, InterruptedException {
+        Revision revision = revisions.resolve(request);
+        try (OpenTree tree = reader.open(revision.version())) {
+            Optional<TreeEntry.File> file = Listing.file(tree, revision, request.path());
+            // With this header on a miss, a client records for ever that the commit has no such file.
+            if (file.isPresent() || !revision.lacksFiles()) exchange.setHeader(COMMIT_HEADER, revision.sha());
+            tree.send(exchange, file.orElseThrow(() -> NotFoundException.ofEntry(request, revision)));
+        }
+    }
+
+    private static void send(Exchange exchange, int status, Object body) throws IOException {
+        exchange.send(status, "application/json", JSON.writeValueAsString(body));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.hub.HubRepository;
+import dev.fileswarm.agent.hub.HubSource;
+import dev.fileswarm.agent.hub.Provenance;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** One member's imports of a repository, under the hub's own names for revisions. Versions that are no import do not count. */
+final class ImportedRepository extends Repository {
+    private final HubRepository repository;
+
+    ImportedRepository(Artifacts artifacts, PeerName owner, HubRepository repository) {
+        super(artifacts, owner, repository.artifactName());
+        this.repository = repository;
+    }
+
+    @Override
+    Optional<Revision> find(String revision) throws AgentException, IOException {
+        if (!HubSource.isValidRevision(revision)) return Optional.empty();
+        HubSource source = new HubSource(repository, revision);
+        if (!HubSource.isCommit(revision)) return version(source.tag()).flatMap(this::imported);
+        String sha = source.revision();
+        Optional<Revision> partial = versionIn(sha)
+                .flatMap(this::imported)
+                .filter(found -> found.sha().equals(sha));
+        return partial.isPresent() ? partial : findCommit(sha);
+    }
+
+    /** Tries {@code latest} first, which takes one request and also resolves while the tracker is unreachable. */
+    private Optional<Revision> findCommit(String commit) throws AgentException, IOException {
+        Optional<Revision> latest = version(Reference.Tag.LATEST).flatMap(version -> pinned(version, commit));
+        if (latest.isPresent()) return latest;
+        return versions(Provenance.MAX_SEARCHED_VERSIONS).stream()
+                .flatMap(version -> pinned(version, commit).stream())
+                .findFirst();
+    }
+
+    private Optional<Revision> imported(ArtifactVersion version) {
+        return Provenance.of(version, repository).map(provenance -> Revision.imported(version, provenance));
+    }
+
+    private Optional<Revision> pinned(ArtifactVersion version, String commit) {
+        return Provenance.of(version, repository)
+                .filter(provenance -> provenance.commit().equals(commit))
+                .map(provenance -> Revision.pinned(version, provenance));
+    }
+
+    @Override
+    List<String> namedRevisions() throws AgentException, IOException {
+        return tags().stream().filter(HubSource::isNamedAfterRevision).toList();
+    }
+}

@@ -1,0 +1,41 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.gateway.OpenTree;
+import dev.fileswarm.agent.hub.OmittedFiles;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.tree.TreeEntry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
+
+/** Opens listings. The listing of a commit includes the files that its import left out. Thread-safe. */
+final class Listings {
+    private static final int MAX_OMITTED_BYTES = 128 << 20;
+
+    /** Kept because each page of a listing needs it. */
+    private volatile @Nullable Omitted last;
+
+    private record Omitted(String tree, NavigableMap<String, Listing.Entry> entries) {}
+
+    Listing of(OpenTree tree, Revision revision) throws AgentException, IOException, InterruptedException {
+        if (!revision.lacksFiles()) return new Listing(tree, revision, Listing.entriesOf(List.of()));
+        Omitted omitted = last;
+        if (omitted == null || !omitted.tree().equals(revision.version().tree())) {
+            omitted = new Omitted(revision.version().tree(), Listing.entriesOf(OmittedFiles.parse(readOmitted(tree))));
+            last = omitted;
+        }
+        return new Listing(tree, revision, omitted.entries());
+    }
+
+    private static byte[] readOmitted(OpenTree tree) throws AgentException, IOException, InterruptedException {
+        if (!(tree.index().find(OmittedFiles.PATH).orElse(null) instanceof TreeEntry.File file)
+                || file.sizeBytes() > MAX_OMITTED_BYTES) {
+            throw new IOException(OmittedFiles.PATH + " is missing from a partial import, or too large");
+        }
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        tree.write(file, json);
+        return json.toByteArray();
+    }
+}

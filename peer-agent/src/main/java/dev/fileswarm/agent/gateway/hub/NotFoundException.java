@@ -1,0 +1,80 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.hub.HubSource;
+import dev.fileswarm.agent.hub.Provenance;
+import dev.fileswarm.agent.model.PeerName;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A miss, with the code by which the hub's clients tell misses apart. The message is safe in a header and in a shell. */
+final class NotFoundException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private static final String REPOSITORY = "RepoNotFound";
+    private static final String REVISION = "RevisionNotFound";
+    private static final String ENTRY = "EntryNotFound";
+    private static final Pattern PLAIN = Pattern.compile("[\\w./+=-]{1,255}");
+
+    private final String code;
+
+    private NotFoundException(String code, String message) {
+        super(message);
+        this.code = code;
+    }
+
+    static NotFoundException ofRepository(HubRequest request, List<PeerName> trusted) {
+        String id = plainOr("this repository", request.id());
+        if (trusted.isEmpty()) {
+            return new NotFoundException(
+                    REPOSITORY,
+                    id + " is no artifact, and this Fileswarm gateway serves no imports. Start it with --trust NAME,"
+                            + " and have that member run: " + importCommand(request));
+        }
+        return new NotFoundException(
+                REPOSITORY,
+                "No member that this Fileswarm gateway trusts ("
+                        + trusted.stream().map(PeerName::value).collect(Collectors.joining(", "))
+                        + ") has imported or pushed " + id + ". One of them can run: " + importCommand(request));
+    }
+
+    static NotFoundException ofImportedRevision(HubRequest request) {
+        return new NotFoundException(
+                REVISION, "This revision has not been imported. A trusted member can run: " + importCommand(request));
+    }
+
+    static NotFoundException ofPushedRevision(HubRequest request) {
+        return new NotFoundException(
+                REVISION,
+                "The artifact has no such version or tag. To list them: fileswarm versions "
+                        + plainOr("OWNER/NAME", request.id()));
+    }
+
+    static NotFoundException ofEntry(HubRequest request, Revision revision) {
+        String path = plainOr("PATH", request.path());
+        Provenance provenance = revision.provenance();
+        if (provenance == null || !provenance.isPartial()) {
+            return new NotFoundException(ENTRY, "This revision has no " + path);
+        }
+        return new NotFoundException(
+                ENTRY,
+                "This partial import has no " + path + ". If the hub has it, "
+                        + revision.version().owner()
+                        + " can add it: fileswarm import " + provenance.repository() + "@" + provenance.commit()
+                        + " --include /" + path);
+    }
+
+    private static String importCommand(HubRequest request) {
+        String repository = request.hubRepository().map(Object::toString).orElse("hf://ORG/REPO");
+        boolean isDefault = request.revision().equals(HubSource.DEFAULT_BRANCH);
+        return "fileswarm import " + repository + (isDefault ? "" : "@" + plainOr("REV", request.revision()));
+    }
+
+    private static String plainOr(String placeholder, String text) {
+        return PLAIN.matcher(text).matches() ? text : placeholder;
+    }
+
+    String code() {
+        return code;
+    }
+}
