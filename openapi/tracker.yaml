@@ -1258,9 +1258,9 @@ paths:
       tags:
       - artifacts
     put:
-      description: "For the owner. The tag must have 1 to 64 letters, digits, '.',\
-        \ '_' or '-', start with a letter or digit, and not look like a version (v7).\
-        \ After version-conflict, read the sequence and sign again."
+      description: "For the owner and its writers. The tag must have 1 to 64 letters,\
+        \ digits, '.', '_' or '-', start with a letter or digit, and not look like\
+        \ a version (v7). After version-conflict, read the sequence and sign again."
       operationId: moveTag
       parameters:
       - example: ann
@@ -1627,11 +1627,11 @@ paths:
       tags:
       - artifacts
     post:
-      description: "For the owner. The first version creates the artifact, whose name\
-        \ must have 1 to 255 bytes in Unicode form NFC, contain none of / : \\ * ?\
-        \ % ; and no control characters, not start with a dot, and not start or end\
-        \ with a space. docs/artifacts.md specifies the signatures. After version-conflict,\
-        \ read the sequence and sign again."
+      description: "For the owner and its writers. The first version creates the artifact,\
+        \ whose name must have 1 to 255 bytes in Unicode form NFC, contain none of\
+        \ / : \\ * ? % ; and no control characters, not start with a dot, and not\
+        \ start or end with a space. docs/artifacts.md specifies the signatures. After\
+        \ version-conflict, read the sequence and sign again."
       operationId: publishVersion
       parameters:
       - example: ann
@@ -2052,6 +2052,18 @@ paths:
           type: integer
           format: int64
           minimum: 1
+      - description: "A peer to leave out of completeCopies, such as a publisher that\
+          \ wants to exit."
+        in: query
+        name: except
+        required: false
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "200":
           content:
@@ -2166,6 +2178,344 @@ paths:
       - token: []
       - {}
       summary: Get a version by its number
+      tags:
+      - artifacts
+  /api/v1/artifacts/{owner}/{name}/writers:
+    get:
+      operationId: getWriters
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Writers"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+                writers-not-found:
+                  $ref: "#/components/examples/writers-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found. `writers-not-found`: The artifact\
+            \ has no list of writers."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Get the owner's signed list of an artifact's writers
+      tags:
+      - artifacts
+    put:
+      description: "For the owner, also before the first version. A writer can publish\
+        \ versions, move tags and retry rollouts. docs/artifacts.md specifies the\
+        \ signature."
+      operationId: setWriters
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      requestBody:
+        content:
+          application/json:
+            examples:
+              form:
+                summary: Template (replace the signature)
+                value:
+                  counter: 1790000000002
+                  signature: AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
+                  writers:
+                  - key: 11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo
+                    name: ci
+            schema:
+              $ref: "#/components/schemas/WritersRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Writers"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                bad-signature:
+                  $ref: "#/components/examples/bad-signature"
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `bad-signature`: Invalid signature.\
+            \ `no-key`: Key required."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "409":
+          content:
+            application/problem+json:
+              examples:
+                version-conflict:
+                  $ref: "#/components/examples/version-conflict"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`version-conflict`: Version number or tag counter already\
+            \ used."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Replace the list of an artifact's writers
       tags:
       - artifacts
   /api/v1/assignments:
@@ -8284,6 +8634,15 @@ components:
         status: 409
         title: A tag points to the version
         type: urn:fileswarm:problem:version-tagged
+    writers-not-found:
+      summary: The artifact has no list of writers
+      value:
+        code: writers-not-found
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 404
+        title: The artifact has no list of writers
+        type: urn:fileswarm:problem:writers-not-found
     wrong-host:
       summary: Host name not allowed
       value:
@@ -10121,6 +10480,112 @@ components:
       - size
       - time
       - tree
+    Writer:
+      type: object
+      description: A removed writer has lastNumber and lastCounter.
+      properties:
+        key:
+          type: string
+          description: The writer's Ed25519 key.
+        lastCounter:
+          type: integer
+          format: int64
+          description: The last tag counter that a removed writer may have signed.
+        lastNumber:
+          type: integer
+          format: int64
+          description: The last version number that a removed writer may have signed.
+        name:
+          type: string
+          example: ci
+      required:
+      - key
+      - name
+    WriterRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        key:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{43}$"
+        lastCounter:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: The last tag counter that a removed writer may have signed.
+          maximum: 9007199254740991
+          minimum: 0
+        lastNumber:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: The last version number that a removed writer may have signed.
+          maximum: 9007199254740991
+          minimum: 0
+        name:
+          type: string
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      required:
+      - key
+      - name
+    Writers:
+      type: object
+      description: The owner's signature covers every field except ownerKey.
+      properties:
+        counter:
+          type: integer
+          format: int64
+          description: Increases with every change.
+        name:
+          type: string
+          example: model
+        owner:
+          type: string
+          example: ann
+        ownerKey:
+          type: string
+          description: The owner's Ed25519 key. Compare it with a pinned one.
+        signature:
+          type: string
+        writers:
+          type: array
+          items:
+            $ref: "#/components/schemas/Writer"
+      required:
+      - counter
+      - name
+      - owner
+      - ownerKey
+      - signature
+      - writers
+    WritersRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        counter:
+          type: integer
+          format: int64
+          description: Above the counter of the stored list.
+          maximum: 9007199254740991
+          minimum: 1
+        signature:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{86}$"
+        writers:
+          type: array
+          items:
+            $ref: "#/components/schemas/WriterRequest"
+          maxItems: 1000
+          minItems: 0
+      required:
+      - counter
+      - signature
+      - writers
   securitySchemes:
     token:
       description: A session token or the operator token.

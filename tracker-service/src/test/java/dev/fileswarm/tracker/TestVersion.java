@@ -18,7 +18,8 @@ public record TestVersion(
         String body,
         String message,
         Map<String, String> attributes,
-        String tag) {
+        String tag,
+        TestPeer signer) {
     private static final Instant TIME = Instant.parse("2026-09-21T14:13:20.123Z");
 
     /** A version with a fresh tree, whose counter equals its number. */
@@ -32,7 +33,8 @@ public record TestVersion(
                 TestContents.fresh(1_000_000),
                 "",
                 Map.of(),
-                "latest");
+                "latest",
+                owner);
     }
 
     public static String path(String owner, String name) {
@@ -41,23 +43,29 @@ public record TestVersion(
     }
 
     public TestVersion withCounter(long other) {
-        return new TestVersion(owner, name, number, other, index, body, message, attributes, tag);
+        return new TestVersion(owner, name, number, other, index, body, message, attributes, tag, signer);
     }
 
     public TestVersion withBody(String other) {
-        return new TestVersion(owner, name, number, counter, index, other, message, attributes, tag);
+        return new TestVersion(owner, name, number, counter, index, other, message, attributes, tag, signer);
     }
 
     public TestVersion withMessage(String other) {
-        return new TestVersion(owner, name, number, counter, index, body, other, attributes, tag);
+        return new TestVersion(owner, name, number, counter, index, body, other, attributes, tag, signer);
     }
 
     public TestVersion withAttributes(Map<String, String> other) {
-        return new TestVersion(owner, name, number, counter, index, body, message, other, tag);
+        return new TestVersion(owner, name, number, counter, index, body, message, other, tag, signer);
     }
 
     public TestVersion withTag(String other) {
-        return new TestVersion(owner, name, number, counter, index, body, message, attributes, other);
+        return new TestVersion(owner, name, number, counter, index, body, message, attributes, other, signer);
+    }
+
+    /** The version as a writer publishes it, or moves a tag to it. */
+    public TestVersion by(TestPeer writer) {
+        return new TestVersion(
+                owner, name, number, counter, index, body, message, Map.of("writer", writer.name()), tag, writer);
     }
 
     public String tree() {
@@ -74,7 +82,7 @@ public record TestVersion(
     }
 
     public Api.Answer send(Map<String, Object> request) {
-        return owner.api().post(path() + "/versions", request);
+        return signer.api().post(path() + "/versions", request);
     }
 
     public Map<String, Object> request() {
@@ -112,14 +120,22 @@ public record TestVersion(
                 "attributes",
                 attributes,
                 "signature",
-                owner.sign("fileswarm-version/1\n" + header() + version + signed(attributes)),
+                signer.sign("fileswarm-version/1\n" + header() + version + signed(attributes)),
                 "tag",
-                Api.body("name", tag, "counter", counter, "signature", signMove(tag, counter, Map.of())));
+                Api.body(
+                        "name",
+                        tag,
+                        "counter",
+                        counter,
+                        "attributes",
+                        attribution(),
+                        "signature",
+                        signMove(tag, counter, attribution())));
     }
 
     /** Moves a tag to this version, which must have been published. */
     public Api.Answer moveTag(String tagName, long tagCounter) {
-        return owner.api().send("PUT", path() + "/tags/" + tagName, moveRequest(tagName, tagCounter, Map.of()));
+        return signer.api().send("PUT", path() + "/tags/" + tagName, moveRequest(tagName, tagCounter, attribution()));
     }
 
     public Map<String, Object> moveRequest(String tagName, long tagCounter, Map<String, String> tagAttributes) {
@@ -136,7 +152,11 @@ public record TestVersion(
 
     private String signMove(String tagName, long tagCounter, Map<String, String> tagAttributes) {
         String move = fields("tag", tagName, "number", number, "tree", tree(), "counter", tagCounter);
-        return owner.sign("fileswarm-tag/1\n" + header() + move + signed(tagAttributes));
+        return signer.sign("fileswarm-tag/1\n" + header() + move + signed(tagAttributes));
+    }
+
+    private Map<String, String> attribution() {
+        return signer.equals(owner) ? Map.of() : Map.of("writer", signer.name());
     }
 
     private String header() {
@@ -150,7 +170,7 @@ public record TestVersion(
                         .collect(Collectors.joining());
     }
 
-    private static String fields(Object... namesAndValues) {
+    public static String fields(Object... namesAndValues) {
         return Api.body(namesAndValues).entrySet().stream()
                 .map(field -> "%s %d %s\n"
                         .formatted(

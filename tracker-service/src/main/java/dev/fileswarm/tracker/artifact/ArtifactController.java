@@ -2,8 +2,6 @@ package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.tracker.content.FileName;
 import dev.fileswarm.tracker.content.SearchWords;
-import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.problem.ProblemException;
@@ -32,24 +30,27 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "artifacts", description = "Named folders with signed versions.")
+@Tag(name = "artifacts", description = ArtifactController.DESCRIPTION)
 @RestController
 @RequestMapping("/api/v1/artifacts")
 class ArtifactController {
+    static final String DESCRIPTION = "Named folders with signed versions.";
+
     private static final String AFTER = "The 'next' of the previous page.";
 
     private final ArtifactQueries queries;
     private final Publisher publisher;
     private final Tags tags;
     private final ArtifactRemoval removal;
-    private final Peers peers;
+    private final WriteAccess access;
 
-    ArtifactController(ArtifactQueries queries, Publisher publisher, Tags tags, ArtifactRemoval removal, Peers peers) {
+    ArtifactController(
+            ArtifactQueries queries, Publisher publisher, Tags tags, ArtifactRemoval removal, WriteAccess access) {
         this.queries = queries;
         this.publisher = publisher;
         this.tags = tags;
         this.removal = removal;
-        this.peers = peers;
+        this.access = access;
     }
 
     @Operation(
@@ -112,7 +113,8 @@ class ArtifactController {
             operationId = "publishVersion",
             summary = "Publish a version and move a tag to it",
             description =
-                    "For the owner. The first version creates the artifact, whose name " + ArtifactId.NAME_RULE
+                    "For the owner and its writers. The first version creates the artifact, whose name "
+                            + ArtifactId.NAME_RULE
                             + ". docs/artifacts.md specifies the signatures. After version-conflict, read the sequence and sign again.")
     @ApiResponse(responseCode = "201", description = "Published.", useReturnTypeSchema = true)
     @ApiResponse(
@@ -134,10 +136,10 @@ class ArtifactController {
             @Valid @RequestBody PublishRequest request,
             Caller caller) {
         ArtifactId id = new ArtifactId(owner, name);
-        PeerInfo self = requireOwner(id, caller);
-        Publisher.Result result = publisher.publish(self, id, request);
+        Author author = access.requireAuthor(caller, id);
+        Publisher.Result result = publisher.publish(author, id, request);
         return ResponseEntity.status(result.created() ? HttpStatus.CREATED : HttpStatus.OK)
-                .body(queries.view(self, name, result.version(), caller));
+                .body(queries.view(author.owner(), name, result.version(), caller));
     }
 
     @Operation(operationId = "listVersions", summary = "List an artifact's versions", description = "Newest first.")
@@ -156,8 +158,15 @@ class ArtifactController {
     @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.VERSION_NOT_FOUND})
     @GetMapping("/{owner}/{name}/versions/{number}")
     VersionView version(
-            @PathVariable PeerName owner, @PathVariable String name, @PathVariable @Min(1) long number, Caller caller) {
-        return queries.version(new ArtifactId(owner, name), number, caller);
+            @PathVariable PeerName owner,
+            @PathVariable String name,
+            @PathVariable @Min(1) long number,
+            @Parameter(description = "A peer to leave out of completeCopies, such as a publisher that wants to exit.")
+                    @RequestParam(required = false)
+                    @Nullable
+                    PeerName except,
+            Caller caller) {
+        return queries.version(new ArtifactId(owner, name), number, except, caller);
     }
 
     @Operation(
@@ -185,7 +194,7 @@ class ArtifactController {
                     boolean untag,
             Caller caller) {
         ArtifactId id = new ArtifactId(owner, name);
-        removal.removeVersion(requireOwner(id, caller), id, number, untag);
+        removal.removeVersion(access.requireOwner(caller, id), id, number, untag);
     }
 
     @Operation(operationId = "listTags", summary = "List an artifact's tags", description = "By name.")
@@ -211,7 +220,7 @@ class ArtifactController {
     @Operation(
             operationId = "moveTag",
             summary = "Create or move a tag",
-            description = "For the owner. The tag " + TagMove.NAME_RULE
+            description = "For the owner and its writers. The tag " + TagMove.NAME_RULE
                     + ". After version-conflict, read the sequence and sign again.")
     @Fails({
         ErrorCode.NOT_ALLOWED,
@@ -230,9 +239,9 @@ class ArtifactController {
             @Valid @RequestBody MoveTagRequest request,
             Caller caller) {
         ArtifactId id = new ArtifactId(owner, name);
-        PeerInfo self = requireOwner(id, caller);
+        Author author = access.requireAuthor(caller, id);
         TagMove move = request.toMove(tag);
-        return TagView.of(move, queries.view(self, name, tags.move(self, id, move), caller));
+        return TagView.of(move, queries.view(author.owner(), name, tags.move(author, id, move), caller));
     }
 
     @Operation(operationId = "removeTag", summary = "Remove a tag", description = "For the owner. The version stays.")
@@ -249,14 +258,6 @@ class ArtifactController {
     void removeTag(@PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
         TagMove.requireValidName(tag);
         ArtifactId id = new ArtifactId(owner, name);
-        tags.remove(requireOwner(id, caller), id, tag);
-    }
-
-    private PeerInfo requireOwner(ArtifactId id, Caller caller) {
-        PeerInfo self = peers.keyHolder(caller);
-        if (self.name().equals(id.owner())) return self;
-        throw new ProblemException(
-                ErrorCode.NOT_ALLOWED,
-                "You are signed in as '" + self.name() + "': only '" + id.owner() + "' can change " + id + ".");
+        tags.remove(access.requireOwner(caller, id), id, tag);
     }
 }

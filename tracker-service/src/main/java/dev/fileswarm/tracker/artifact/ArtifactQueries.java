@@ -89,12 +89,13 @@ class ArtifactQueries {
         return new Page<>(views(owned, page.items(), blocks.sightOf(reader)), page.next());
     }
 
-    VersionView version(ArtifactId id, long number, Caller reader) {
+    VersionView version(ArtifactId id, long number, @Nullable PeerName except, Caller reader) {
         Owned owned = existing(id);
         VersionDocument version = versions.find(id, number)
                 .filter(owned.artifact()::contains)
                 .orElseThrow(() -> NotFound.version(id, number));
-        return view(owned.owner(), id.name(), version, blocks.sightOf(reader));
+        int count = copies.count(version.contents(), blocks.sightOf(reader), except);
+        return view(owned.owner(), id.name(), version, count);
     }
 
     Page<VersionView> versions(ArtifactId id, @Nullable String after, int limit, Caller reader) {
@@ -176,6 +177,10 @@ class ArtifactQueries {
     }
 
     private VersionView view(PeerInfo owner, String name, VersionDocument version, Sight sight) {
+        return view(owner, name, version, copies.count(version.contents(), sight, null));
+    }
+
+    private static VersionView view(PeerInfo owner, String name, VersionDocument version, int completeCopies) {
         return new VersionView(
                 owner.name().text(),
                 owner.key(),
@@ -189,6 +194,6 @@ class ArtifactQueries {
                 version.message(),
                 version.attributes(),
                 version.signature(),
-                copies.count(version.contents(), sight));
+                completeCopies);
     }
 }

@@ -15,7 +15,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Removes artifacts and versions on request, and artifacts when their owner deregisters. A tombstone always stays. */
+/** Removes artifacts and versions on request, and artifacts and lists of writers when their owner deregisters. A tombstone always stays. */
 @Component
 class ArtifactRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactRemoval.class);
@@ -23,11 +23,13 @@ class ArtifactRemoval {
 
     private final ArtifactStore artifacts;
     private final VersionStore versions;
+    private final WritersStore writers;
     private final Peers peers;
 
-    ArtifactRemoval(ArtifactStore artifacts, VersionStore versions, Peers peers) {
+    ArtifactRemoval(ArtifactStore artifacts, VersionStore versions, WritersStore writers, Peers peers) {
         this.artifacts = artifacts;
         this.versions = versions;
+        this.writers = writers;
         this.peers = peers;
     }
 
@@ -91,6 +93,7 @@ class ArtifactRemoval {
         try {
             Set<String> members = new HashSet<>(artifacts.members());
             members.addAll(versions.members());
+            members.addAll(writers.members());
             Membership.ended(members, peers).forEach(this::removeAllOf);
         } catch (RuntimeException e) {
             LOG.debug("A sweep of artifacts failed and will be repeated", e);
@@ -100,5 +103,6 @@ class ArtifactRemoval {
     private void removeAllOf(String member) {
         artifacts.ofMember(member).forEach(artifact -> remove(artifact.artifactId(), member));
         versions.deleteAllOf(member);
+        writers.deleteAllOf(member);
     }
 }

@@ -27,10 +27,11 @@ class Publisher {
         this.limits = limits;
     }
 
-    Result publish(PeerInfo owner, ArtifactId id, PublishRequest request) {
+    Result publish(Author author, ArtifactId id, PublishRequest request) {
+        PeerInfo owner = author.owner();
         VersionDocument version = request.toDocument(id, Membership.of(owner).text());
-        rules.countRequest(owner);
-        rules.requireSigned(owner, id, version);
+        rules.countRequest(author.signer());
+        rules.requireSigned(author, id, version);
 
         // The artifact is read before the version, so that a concurrent repeat is never taken for a conflict.
         ArtifactDocument artifact = withoutEarlierOwner(id, owner);

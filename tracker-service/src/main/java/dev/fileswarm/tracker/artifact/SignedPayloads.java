@@ -1,10 +1,11 @@
 package dev.fileswarm.tracker.artifact;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The bytes that an owner signs for a version and for a tag move, as docs/artifacts.md specifies them. */
+/** The signed bytes of a version, a tag move and a list of writers, as docs/artifacts.md specifies them. */
 final class SignedPayloads {
     private SignedPayloads() {}
 
@@ -35,6 +36,11 @@ final class SignedPayloads {
                 fields(move.attributes()));
     }
 
+    static byte[] ofWriters(String cluster, ArtifactId id, WritersDocument list) {
+        String writers = list.writers().stream().map(SignedPayloads::fields).collect(Collectors.joining());
+        return payload("fileswarm-writers/1", cluster, id, field("counter", list.counter()), writers);
+    }
+
     private static byte[] payload(String domain, String cluster, ArtifactId id, String... fields) {
         String header = domain + "\n" + field("cluster", cluster)
                 + field("owner", id.owner().key()) + field("name", id.name());
@@ -46,6 +52,13 @@ final class SignedPayloads {
                 .sorted(Map.Entry.comparingByKey())
                 .map(entry -> field("attribute", entry.getKey()) + field("value", entry.getValue()))
                 .collect(Collectors.joining());
+    }
+
+    private static String fields(Writer writer) {
+        return field("writer", writer.name().toLowerCase(Locale.ROOT))
+                + field("key", writer.key())
+                + (writer.lastNumber() == null ? "" : field("last-number", writer.lastNumber()))
+                + (writer.lastCounter() == null ? "" : field("last-counter", writer.lastCounter()));
     }
 
     private static String field(String name, Object value) {

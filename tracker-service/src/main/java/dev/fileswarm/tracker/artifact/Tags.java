@@ -17,15 +17,15 @@ class Tags {
     }
 
     /** Applies a move, and returns the version that the tag now points to. Repeating the tag's last move changes nothing. */
-    VersionDocument move(PeerInfo owner, ArtifactId id, TagMove move) {
-        rules.countRequest(owner);
+    VersionDocument move(Author author, ArtifactId id, TagMove move) {
+        rules.countRequest(author.signer());
         while (true) {
             ArtifactDocument artifact = artifacts.get(id);
-            if (!artifact.belongsTo(owner)) throw NotFound.artifact(id);
+            if (!artifact.belongsTo(author.owner())) throw NotFound.artifact(id);
             VersionDocument version = versions.find(id, move.number())
                     .filter(artifact::contains)
                     .orElseThrow(() -> NotFound.version(id, move.number()));
-            rules.requireSigned(owner, id, move, version.tree());
+            rules.requireSigned(author, id, move, version.tree());
             if (artifact.tags().contains(move)) return version;
             rules.requireNext(artifact, move, "counter");
             if (artifacts.replace(artifact, artifact.withTag(move))) return version;

@@ -7,9 +7,10 @@ import dev.fileswarm.tracker.peer.Cluster;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
+import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** What a new version or tag move must satisfy: the owner's signature, its place in the sequence, and the limits. */
+/** What a new version or tag move must satisfy: its author's signature, its place in the sequence, and the limits. */
 @Component
 class WriteRules {
     /**
@@ -20,6 +21,8 @@ class WriteRules {
 
     private static final long MAX_COUNTER_JUMP = 1_000_000_000_000_000L;
 
+    private static final String WRITER = "writer";
+
     private final Cluster cluster;
     private final Limits limits;
 
@@ -28,21 +31,35 @@ class WriteRules {
         this.limits = limits;
     }
 
-    void countRequest(PeerInfo owner) {
-        limits.take(Rate.PUBLISHES_PER_PEER, owner.name().key());
+    void countRequest(PeerInfo signer) {
+        limits.take(Rate.PUBLISHES_PER_PEER, signer.name().key());
     }
 
-    void requireSigned(PeerInfo owner, ArtifactId id, VersionDocument version) {
-        if (!owner.hasSigned(SignedPayloads.ofVersion(cluster.trackerId(), id, version), version.signature())) {
-            throw badSignature("version", owner);
-        }
-        requireSigned(owner, id, version.tag(), version.tree());
+    void requireSigned(Author author, ArtifactId id, VersionDocument version) {
+        requireAttribution(author, version.attributes());
+        byte[] payload = SignedPayloads.ofVersion(cluster.trackerId(), id, version);
+        if (!author.signer().hasSigned(payload, version.signature())) throw badSignature("version", author.signer());
+        requireSigned(author, id, version.tag(), version.tree());
     }
 
-    void requireSigned(PeerInfo owner, ArtifactId id, TagMove move, String tree) {
-        if (!owner.hasSigned(SignedPayloads.ofTagMove(cluster.trackerId(), id, move, tree), move.signature())) {
-            throw badSignature("tag", owner);
-        }
+    void requireSigned(Author author, ArtifactId id, TagMove move, String tree) {
+        requireAttribution(author, move.attributes());
+        byte[] payload = SignedPayloads.ofTagMove(cluster.trackerId(), id, move, tree);
+        if (!author.signer().hasSigned(payload, move.signature())) throw badSignature("tag", author.signer());
+    }
+
+    void requireSigned(PeerInfo owner, ArtifactId id, WritersDocument list) {
+        byte[] payload = SignedPayloads.ofWriters(cluster.trackerId(), id, list);
+        if (!owner.hasSigned(payload, list.signature())) throw badSignature("list of writers", owner);
+    }
+
+    /** Agents choose the key to verify a record with by this attribute, and would refuse a record that has it wrong. */
+    private static void requireAttribution(Author author, Map<String, String> attributes) {
+        String named = attributes.get(WRITER);
+        String signer = author.signer().name().text();
+        if (author.isWriter() ? signer.equalsIgnoreCase(named) : named == null) return;
+        String rule = author.isWriter() ? "must be '" + signer + "'" : "must be left out by the owner";
+        throw ProblemException.invalid("attributes." + WRITER, rule + ", in both a version and a tag move");
     }
 
     void requireNext(ArtifactDocument artifact, VersionDocument version) {
@@ -71,10 +88,10 @@ class WriteRules {
         if (value > max) throw ProblemException.invalid(field, "must be at most " + max);
     }
 
-    private static ProblemException badSignature(String signed, PeerInfo owner) {
+    private static ProblemException badSignature(String signed, PeerInfo signer) {
         return new ProblemException(
                 ErrorCode.BAD_SIGNATURE,
-                "The " + signed + " is not signed by the key of '" + owner.name()
+                "The " + signed + " is not signed by the key of '" + signer.name()
                         + "'. Check the key, and that the payload names this cluster.");
     }
 }

@@ -28,6 +28,7 @@ class Constraints implements GlobalOpenApiCustomizer {
     private static final Map<String, Consumer<Schema<?>>> RULES = Map.ofEntries(
             entry("name", ValueSchemas::peerName),
             entry("owner", ValueSchemas::peerName),
+            entry("except", ValueSchemas::peerName),
             entry("to", ValueSchemas::peerName),
             entry("offers.name", ValueSchemas::fileName),
             entry("NewOffer.name", ValueSchemas::fileName),

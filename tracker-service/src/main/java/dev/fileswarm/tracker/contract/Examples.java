@@ -25,6 +25,8 @@ final class Examples {
             "getTag",
             "moveTag",
             "removeTag",
+            "getWriters",
+            "setWriters",
             "listSubscriptions",
             "listRollouts",
             "getRollout",
@@ -156,6 +158,17 @@ final class Examples {
                                         "live",
                                         "liveVersion",
                                         2)))));
+            case "setWriters" ->
+                List.of(new Body(
+                        "form",
+                        "Template (replace the signature)",
+                        Map.of(
+                                "counter",
+                                1_790_000_000_002L,
+                                "writers",
+                                List.of(Map.of("name", "ci", "key", KEY)),
+                                "signature",
+                                SIGNATURE_OF_NOBODY)));
             case "sendMessage" ->
                 List.of(
                         new Body("plain", "A message", Map.of("to", NAME, "text", "hello ann")),

@@ -4,11 +4,13 @@ import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.ContentId;
+import dev.fileswarm.tracker.shared.PeerName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 /** Counts the online peers that hold several contents completely, such as the index and the body of a tree. */
@@ -23,8 +25,8 @@ public class CompleteCopies {
         this.peers = peers;
     }
 
-    /** Counts the complete copies of a non-empty list of contents. */
-    public int count(List<ContentId> contents, Sight reader) {
+    /** Counts the complete copies of a non-empty list of contents, leaving out that of {@code except}. */
+    public int count(List<ContentId> contents, Sight reader, @Nullable PeerName except) {
         Set<String> members = completeHolders(contents.getFirst());
         for (ContentId content : contents.subList(1, contents.size())) {
             if (!members.isEmpty()) members.retainAll(completeHolders(content));
@@ -33,6 +35,7 @@ public class CompleteCopies {
         return (int)
                 peers.online(members.stream().map(Membership::nameIn).collect(Collectors.toSet())).values().stream()
                         .filter(peer -> peer.serves()
+                                && !peer.name().equals(except)
                                 && !reader.isHidden(peer)
                                 && members.contains(Membership.of(peer).text()))
                         .count();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -62,6 +63,25 @@ class ArtifactVectorsTest {
         assertThat(owner.hasSigned(versionPayload, version.signature())).isTrue();
         assertThat(owner.hasSigned(tagPayload, version.tag().signature())).isTrue();
         assertThat(owner.hasSigned(tagPayload, version.signature())).isFalse();
+    }
+
+    @Test
+    void builds_the_same_payload_for_a_list_of_writers_and_accepts_its_signature() {
+        ObjectNode request = (ObjectNode) VECTORS.at("/writers/list").deepCopy();
+        ArtifactId id = new ArtifactId(
+                PeerName.of(request.remove("owner").asString()),
+                request.remove("name").asString());
+        PeerInfo owner = new PeerInfo(
+                id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of());
+        WritersDocument list =
+                Api.JSON.treeToValue(request, WritersRequest.class).toDocument(id, "member");
+
+        byte[] payload = SignedPayloads.ofWriters(VECTORS.get("cluster").asString(), id, list);
+
+        assertThat(payload)
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(VECTORS.at("/writers/payload").asString());
+        assertThat(owner.hasSigned(payload, list.signature())).isTrue();
     }
 
     @ParameterizedTest(name = "{index}")

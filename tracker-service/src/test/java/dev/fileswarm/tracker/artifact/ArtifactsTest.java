@@ -320,9 +320,12 @@ class ArtifactsTest {
 
         announce(ben, complete(version.body()));
         assertThat(copiesSeenBy(api())).isEqualTo(2);
+        String exceptAnn = version.path() + "/versions/1?except=" + ann.name();
+        assertThat(read(exceptAnn).get("completeCopies").asInt()).isOne();
 
         ann.api().delete("/api/v1/sessions/current").is(204);
         assertThat(copiesSeenBy(api())).isOne();
+        assertThat(read(exceptAnn).get("completeCopies").asInt()).isOne();
     }
 
     @Test

@@ -1,0 +1,49 @@
+package dev.fileswarm.tracker.artifact;
+
+import dev.fileswarm.tracker.limit.Limits;
+import dev.fileswarm.tracker.limit.Quota;
+import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.ProblemException;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Reads and replaces the lists of writers. */
+@Component
+class Writers {
+    private final WritersStore store;
+    private final WriteRules rules;
+    private final Limits limits;
+
+    Writers(WritersStore store, WriteRules rules, Limits limits) {
+        this.store = store;
+        this.rules = rules;
+        this.limits = limits;
+    }
+
+    /** Ignores a list that an earlier registration of the owner's name left behind. */
+    Optional<WritersDocument> find(PeerInfo owner, ArtifactId id) {
+        return store.find(id).filter(list -> list.belongsTo(owner));
+    }
+
+    /** Stores a list unless a later one is stored. Repeating the last request changes nothing. */
+    WritersDocument replace(PeerInfo owner, ArtifactId id, WritersRequest request) {
+        WritersDocument list = request.toDocument(id, Membership.of(owner).text());
+        rules.countRequest(owner);
+        rules.requireSigned(owner, id, list);
+        while (true) {
+            WritersDocument stored = store.find(id).orElse(null);
+            if (list.equals(stored)) return list;
+            if (stored != null && !list.supersedes(stored)) {
+                throw new ProblemException(
+                        ErrorCode.VERSION_CONFLICT,
+                        "A later list of writers is stored for " + id
+                                + ". Read it and sign again with a higher counter.");
+            }
+            boolean isNew = stored == null || !stored.belongsTo(owner);
+            limits.require(Quota.ARTIFACTS_PER_PEER, isNew ? 1 : 0, () -> store.countOf(list.member()));
+            if (stored == null ? store.insert(list) : store.replace(stored, list)) return list;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dev.fileswarm.tracker.artifact;
+
+import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.Fails;
+import dev.fileswarm.tracker.problem.ProblemException;
+import dev.fileswarm.tracker.shared.Caller;
+import dev.fileswarm.tracker.shared.PeerName;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@Tag(name = "artifacts", description = ArtifactController.DESCRIPTION)
+@RestController
+@RequestMapping("/api/v1/artifacts/{owner}/{name}/writers")
+class WritersController {
+    private final Writers writers;
+    private final WriteAccess access;
+    private final Peers peers;
+
+    WritersController(Writers writers, WriteAccess access, Peers peers) {
+        this.writers = writers;
+        this.access = access;
+        this.peers = peers;
+    }
+
+    @Operation(operationId = "getWriters", summary = "Get the owner's signed list of an artifact's writers")
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.UNKNOWN_PEER, ErrorCode.WRITERS_NOT_FOUND})
+    @GetMapping
+    WritersView get(@PathVariable PeerName owner, @PathVariable String name) {
+        ArtifactId id = new ArtifactId(owner, name);
+        PeerInfo registered = peers.known(owner);
+        return writers.find(registered, id)
+                .map(list -> WritersView.of(registered, id, list))
+                .orElseThrow(() -> new ProblemException(ErrorCode.WRITERS_NOT_FOUND, id + " has no list of writers."));
+    }
+
+    @Operation(
+            operationId = "setWriters",
+            summary = "Replace the list of an artifact's writers",
+            description = "For the owner, also before the first version. A writer can publish versions, move tags and"
+                    + " retry rollouts. docs/artifacts.md specifies the signature.")
+    @Fails({
+        ErrorCode.NOT_ALLOWED,
+        ErrorCode.NO_KEY,
+        ErrorCode.BAD_SIGNATURE,
+        ErrorCode.UNKNOWN_PEER,
+        ErrorCode.VERSION_CONFLICT
+    })
+    @PutMapping
+    WritersView set(
+            @PathVariable PeerName owner,
+            @PathVariable String name,
+            @Valid @RequestBody WritersRequest request,
+            Caller caller) {
+        ArtifactId id = new ArtifactId(owner, name);
+        PeerInfo self = access.requireOwner(caller, id);
+        return WritersView.of(self, id, writers.replace(self, id, request));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.fileswarm.tracker.artifact;
+
+import static org.springframework.data.mongodb.core.query.Criteria.where;
+
+import dev.fileswarm.tracker.store.BulkInsert;
+import dev.fileswarm.tracker.store.StoreIndexes;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.data.domain.Sort;
+import org.springframework.data.mongodb.core.MongoOperations;
+import org.springframework.data.mongodb.core.index.Index;
+import org.springframework.data.mongodb.core.query.Query;
+import org.springframework.stereotype.Repository;
+
+/** Stores lists of writers. Every update is one conditional write. */
+@Repository
+class WritersStore implements StoreIndexes {
+    static final String WRITERS = "writers";
+
+    private final MongoOperations mongo;
+
+    WritersStore(MongoOperations mongo) {
+        this.mongo = mongo;
+    }
+
+    @Override
+    public List<On> indexes() {
+        return List.of(StoreIndexes.on(WRITERS, new Index("member", Sort.Direction.ASC)));
+    }
+
+    Optional<WritersDocument> find(ArtifactId id) {
+        return Optional.ofNullable(mongo.findById(id.key(), WritersDocument.class));
+    }
+
+    /** Returns false if the artifact has a list already. */
+    boolean insert(WritersDocument list) {
+        return BulkInsert.missingEntities(mongo, WRITERS, List.of(list)).isEmpty();
+    }
+
+    /** Returns false if the list has changed since it was read. */
+    boolean replace(WritersDocument read, WritersDocument changed) {
+        Query unchanged =
+                Query.query(where("_id").is(read.id()).and("signature").is(read.signature()));
+        return mongo.replace(unchanged, changed).getMatchedCount() > 0;
+    }
+
+    long countOf(String member) {
+        return mongo.count(ofMember(member), WritersDocument.class);
+    }
+
+    /** The memberships that own a list. */
+    List<String> members() {
+        return mongo.findDistinct(new Query(), "member", WritersDocument.class, String.class);
+    }
+
+    void deleteAllOf(String member) {
+        mongo.remove(ofMember(member), WritersDocument.class);
+    }
+
+    private static Query ofMember(String member) {
+        return Query.query(where("member").is(member));
+    }
+}
