@@ -1,22 +1,29 @@
 package dev.fileswarm.agent.artifact;
 
+import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.ResolvedVersion;
 import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.WriterChange;
 import dev.fileswarm.agent.store.Catalogue;
+import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
@@ -25,18 +32,23 @@ import dev.fileswarm.agent.transfer.KnownPeers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
- * Publishes this peer's artifacts and finds those of others. Thread-safe. Calls block on the tracker, and
- * changes run one at a time.
+ * Publishes artifacts and finds those of others. Thread-safe. Calls block on the tracker, and changes run one at a time. In
+ * a change, a reference without an owner means this peer's artifact.
  *
  * <p>A failure at the tracker or of a signature check is an {@link AgentException}. An {@link IOException} means that
  * the file of pinned keys is unusable.
  */
 public final class Artifacts {
     private final PeerName self;
+    private final PeerKey ownKey;
     private final TrackerClient tracker;
     private final OwnerKeys keys;
+    private final WriterLists writers;
+    private final WriterEditor writerEditor;
     private final Publisher publisher;
     private final Remover remover;
     private final Resolver resolver;
@@ -53,12 +65,23 @@ public final class Artifacts {
         Signatures signatures = new Signatures(trackerId);
         VersionHistory history = new VersionHistory(catalogue);
         ArtifactClient client = tracker.artifacts();
+        Phases phases = new Phases(tracker.rollouts());
         this.self = self;
+        this.ownKey = signer.key();
         this.tracker = tracker;
-        this.keys = new OwnerKeys(knownPeers, trackerId, self, signer.key());
-        this.remover = new Remover(client, self, signer.key(), history);
-        this.publisher = new Publisher(client, self, signer, signatures, history, clock);
-        this.resolver = new Resolver(client, signatures, keys, history);
+        this.keys = new OwnerKeys(knownPeers, trackerId, self, ownKey);
+        this.writers = new WriterLists(client, signatures, keys, catalogue);
+        Supplier<Verifier> verifiers = () -> new Verifier(signatures, keys, history, writers);
+        this.writerEditor = new WriterEditor(client, self, signer, signatures, writers, clock);
+        this.remover = new Remover(client, self, ownKey, history);
+        this.publisher = new Publisher(client, phases, signer, signatures, verifiers, history, clock);
+        this.resolver = new Resolver(client, phases, verifiers, keys, history);
+    }
+
+    /** Fails unless this peer is the target's owner or writer. Lets a push fail before it reads a large folder. */
+    public void requireWritable(PushTarget target) throws AgentException, IOException {
+        Reference reference = withOwner(target.reference());
+        explaining(reference, () -> access(reference));
     }
 
     /**
@@ -77,31 +100,41 @@ public final class Artifacts {
             long files,
             String message,
             Map<String, String> attributes)
-            throws AgentException {
-        try {
-            return publisher.publish(
-                    new Publisher.Draft(target.name(), target.tag(), tree, body, size, files, message, attributes));
-        } catch (TrackerException e) {
-            throw explain(e);
-        }
+            throws AgentException, IOException {
+        Reference reference = withOwner(target.reference());
+        Publisher.Draft draft = new Publisher.Draft(tree, body, size, files, message, attributes);
+        // Pushing the same folder again must not release a rollout that is halted or waits for its canaries.
+        Strategy strategy = target.strategy().equals(Strategy.NONE) ? null : target.strategy();
+        return explaining(
+                reference,
+                () -> publisher.publish(access(reference), draft, new Publisher.Move(target.tag(), strategy)));
     }
 
-    /** Points a tag at the version that a reference to one of this peer's artifacts names. */
+    /** Points a tag at the version that a reference names. A tag that already points there is left as it is. */
     public synchronized TagChange tag(Reference reference, Reference.Tag tag) throws AgentException, IOException {
-        try {
-            return publisher.tag(resolver.resolve(own(reference)), tag);
-        } catch (TrackerException e) {
-            throw explain(e);
-        }
+        return move(withOwner(reference), new Publisher.Move(tag, null));
+    }
+
+    /** Like {@link #tag}, with a strategy. It replaces another strategy for the same version until that is released. */
+    public synchronized TagChange startRollout(Reference reference, Reference.Tag tag, Strategy strategy)
+            throws AgentException, IOException {
+        return move(withOwner(reference), new Publisher.Move(tag, strategy));
+    }
+
+    /** Moves a tag to the previous version that its last move names. */
+    public synchronized TagChange rollBack(Reference artifact, Reference.Tag tag, Strategy strategy)
+            throws AgentException, IOException {
+        Reference reference = withOwner(artifact).withSelector(tag);
+        SignedTag last = explaining(reference, () -> resolver.move(ownerOf(reference), reference.name(), tag));
+        Reference.Version previous = last.previous().orElseThrow(() -> noPrevious(reference, last));
+        return move(reference.withSelector(previous), new Publisher.Move(tag, strategy));
     }
 
     /** Removes a tag from one of this peer's artifacts, and returns the version that it pointed to. */
-    public synchronized ArtifactVersion untag(Reference artifact, Reference.Tag tag) throws AgentException {
-        try {
-            return remover.removeTag(own(artifact).name(), tag);
-        } catch (TrackerException e) {
-            throw explain(e);
-        }
+    public synchronized ArtifactVersion untag(Reference artifact, Reference.Tag tag)
+            throws AgentException, IOException {
+        Reference own = own(artifact, "remove tags of").withSelector(tag);
+        return explaining(own, () -> remover.removeTag(own.name(), tag));
     }
 
     /**
@@ -111,23 +144,53 @@ public final class Artifacts {
      * @return the reference with its owner
      */
     public synchronized Reference remove(Reference reference, boolean untag) throws AgentException {
-        Reference own = own(reference);
+        Reference own = own(reference, "remove versions of");
         try {
             if (own.selector() instanceof Reference.Version version) remover.removeVersion(own.name(), version, untag);
             else remover.removeArtifact(own.name());
             return own;
         } catch (TrackerException e) {
-            throw explain(e);
+            throw explain(e, own);
         }
     }
 
-    /** Resolves and verifies a reference. While the tracker is unreachable, returns the last verified answer if there is one. */
+    /** The current and the removed writers of an artifact, which need not have a version yet. */
+    public List<ArtifactWriter> writers(Reference artifact) throws AgentException, IOException {
+        return explaining(artifact, () -> writers.current(ownerOf(artifact), artifact.name()))
+                .writers();
+    }
+
+    /** Lets a peer push to one of this peer's artifacts with the key that it has registered, which is pinned. */
+    public synchronized WriterChange addWriter(Reference artifact, PeerName peer) throws AgentException, IOException {
+        Reference own = own(artifact, "change the writers of");
+        if (peer.equals(self)) {
+            throw new AgentException(
+                    AgentException.Kind.USAGE,
+                    ProblemCode.YOURSELF,
+                    "you own " + own + ", and so can always push to it",
+                    "name another peer");
+        }
+        PeerKey key = pinOwner(peer);
+        return explaining(own, () -> writerEditor.add(own.name(), peer, key));
+    }
+
+    /** Ends a writer's access. The versions and moves that it has signed stay valid. */
+    public synchronized WriterChange removeWriter(Reference artifact, PeerName peer)
+            throws AgentException, IOException {
+        Reference own = own(artifact, "change the writers of");
+        return explaining(own, () -> writerEditor.remove(own.name(), peer));
+    }
+
+    /**
+     * Resolves and verifies a reference. A tag whose rollout is halted resolves to the previous version. While the tracker is
+     * unreachable, returns the last verified answer if there is one.
+     */
     public ResolvedVersion resolve(Reference reference) throws AgentException, IOException {
         try {
-            return new ResolvedVersion(ArtifactVersion.of(resolver.resolve(reference)), false);
+            return resolver.resolve(reference);
         } catch (TrackerException e) {
-            if (!e.isPassing()) throw explain(e);
-            return new ResolvedVersion(resolver.cached(reference).orElseThrow(() -> explain(e)), true);
+            if (!e.isPassing()) throw explain(e, reference);
+            return resolver.cached(reference).orElseThrow(() -> explain(e, reference));
         }
     }
 
@@ -138,14 +201,13 @@ public final class Artifacts {
      * @param asked the tag that the move must belong to, with its owner
      */
     public ArtifactVersion accept(Reference asked, SignedTag move) throws AgentException, IOException {
-        try {
-            return ArtifactVersion.of(resolver.accept(asked, move));
-        } catch (TrackerException e) {
-            throw explain(e);
-        }
+        return explaining(asked, () -> {
+            resolver.accept(asked, move);
+            return ArtifactVersion.of(move.version());
+        });
     }
 
-    /** Pins the key that an owner has registered, and returns it. Fails with {@code key-changed} if another one is pinned. */
+    /** Pins the key that a peer has registered, and returns it. Fails with {@code key-changed} if another one is pinned. */
     public PeerKey pinOwner(PeerName owner) throws AgentException, IOException {
         try {
             PeerKey key = tracker.peer(owner).key();
@@ -154,56 +216,88 @@ public final class Artifacts {
                         AgentException.Kind.NOT_FOUND,
                         ProblemCode.UNKNOWN_PEER,
                         owner + " has no key, and so cannot sign versions",
-                        "check the owner's name: fileswarm who");
+                        "check the name: fileswarm who");
             }
             keys.requirePinned(owner, key);
             return key;
         } catch (TrackerException e) {
-            throw explain(e);
+            throw TrackerProblems.of(e);
         }
     }
 
     /** Lists verified versions of the referenced artifact, newest first. The reference's version or tag is ignored. */
     public List<ArtifactVersion> versions(Reference reference, int limit) throws AgentException, IOException {
-        try {
-            return resolver.versions(reference, limit).stream()
-                    .map(ArtifactVersion::of)
-                    .toList();
-        } catch (TrackerException e) {
-            throw explain(e);
-        }
+        return explaining(reference, () -> resolver.versions(reference, limit)).stream()
+                .map(ArtifactVersion::of)
+                .toList();
     }
 
     /** Lists the verified tags of the referenced artifact, by name. */
     public List<ArtifactTag> tags(Reference reference) throws AgentException, IOException {
-        try {
-            return resolver.tags(reference).stream()
-                    .map(tag -> new ArtifactTag(tag.name(), tag.version().number()))
-                    .toList();
-        } catch (TrackerException e) {
-            throw explain(e);
-        }
+        return explaining(reference, () -> resolver.tags(reference)).stream()
+                .map(tag -> new ArtifactTag(tag.name(), tag.version().number()))
+                .toList();
     }
 
-    /** In a change, a reference without an owner means this peer's artifact. */
-    private Reference own(Reference reference) throws AgentException {
-        PeerName owner = reference.owner();
-        if (owner == null || owner.equals(self)) return new Reference(self, reference.name(), reference.selector());
+    private TagChange move(Reference source, Publisher.Move move) throws AgentException, IOException {
+        return explaining(source, () -> {
+            WriteAccess artifact = access(source);
+            SignedVersion version = resolver.target(artifact.owner(), artifact.name(), source.selector());
+            return publisher.tag(artifact, version, move);
+        });
+    }
+
+    private WriteAccess access(Reference artifact) throws AgentException, IOException {
+        PeerName owner = ownerOf(artifact);
+        ArtifactName name = artifact.name();
+        if (owner.equals(self)) return new WriteAccess(self, ownKey, name, self);
+        boolean isWriter = writers.current(owner, name).named(self.value()).stream()
+                .anyMatch(writer -> !writer.removed() && writer.key().equals(ownKey.toString()));
+        if (isWriter) return new WriteAccess(owner, keys.pinned(owner).orElseThrow(), name, self);
         throw new AgentException(
                 AgentException.Kind.NOT_ALLOWED,
                 "not-allowed",
-                "only " + owner + " can change " + owner + "/" + reference.name() + ", and you are " + self,
+                "only " + owner + " and its writers can change " + owner + "/" + name + ", and you are " + self,
+                "ask " + owner + " to run: fileswarm writers " + ShellWord.of(name) + " add " + self);
+    }
+
+    private PeerName ownerOf(Reference reference) {
+        return Objects.requireNonNullElse(reference.owner(), self);
+    }
+
+    private Reference withOwner(Reference reference) {
+        return new Reference(ownerOf(reference), reference.name(), reference.selector());
+    }
+
+    private Reference own(Reference reference, String action) throws AgentException {
+        PeerName owner = ownerOf(reference);
+        if (owner.equals(self)) return new Reference(self, reference.name(), reference.selector());
+        throw new AgentException(
+                AgentException.Kind.NOT_ALLOWED,
+                "not-allowed",
+                "only " + owner + " can " + action + " " + owner + "/" + reference.name() + ", and you are " + self,
                 "ask " + owner + " to make the change");
     }
 
-    private static AgentException explain(TrackerException failure) {
-        if (failure instanceof TrackerProblemException problem && problem.is(ProblemCode.VERSION_TAGGED)) {
-            return new AgentException(
-                    AgentException.Kind.FAILED,
-                    problem.code(),
-                    problem.detail(),
-                    "move its tags first (fileswarm tag REF TAG), or remove them with it (--force)");
+    private static AgentException noPrevious(Reference tag, SignedTag last) {
+        String artifact = ShellWord.of(tag.withSelector(Reference.Tag.LATEST));
+        return new AgentException(
+                AgentException.Kind.FAILED,
+                "no-previous-version",
+                tag + " is v" + last.version().number() + " and has no previous version to go back to",
+                "name a version: fileswarm rollout start " + artifact + ":VERSION"
+                        + (tag.selector().equals(Reference.Tag.LATEST) ? "" : " --tag " + last.name()));
+    }
+
+    private <T> T explaining(Reference reference, Operation<T> operation) throws AgentException, IOException {
+        try {
+            return operation.run();
+        } catch (TrackerException e) {
+            throw explain(e, reference);
         }
+    }
+
+    private AgentException explain(TrackerException failure, Reference reference) {
         if (failure instanceof TrackerProblemException problem && problem.is(ProblemCode.NOT_FOUND)) {
             return new AgentException(
                     AgentException.Kind.NOT_FOUND,
@@ -211,6 +305,11 @@ public final class Artifacts {
                     "the tracker's release does not support artifacts",
                     "ask its operator to upgrade it");
         }
-        return TrackerProblems.of(failure);
+        return new ArtifactFinder(tracker.artifacts()).explain(failure, reference);
+    }
+
+    @FunctionalInterface
+    private interface Operation<T> {
+        T run() throws AgentException, IOException;
     }
 }

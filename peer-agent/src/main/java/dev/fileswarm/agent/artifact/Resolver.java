@@ -1,11 +1,15 @@
 package dev.fileswarm.agent.artifact;
 
+import dev.fileswarm.agent.artifact.Phases.Phase;
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.ProblemCode;
@@ -18,149 +22,181 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
-/** Reads versions and tags from the tracker and accepts only what the owner has signed. Thread-safe. */
+/** Reads versions and tags from the tracker and accepts only what the owner or a writer has signed. Thread-safe. */
 final class Resolver {
-    private static final int MAX_OWNERS_SHOWN = 10;
+    /** How often a tag is read if it keeps moving before its phase is known. */
+    private static final int MAX_READS = 3;
+
     private static final Set<String> GONE =
             Set.of(ProblemCode.ARTIFACT_NOT_FOUND, ProblemCode.VERSION_NOT_FOUND, ProblemCode.TAG_NOT_FOUND);
-    private static final String ASK_OPERATOR = "the tracker's data is damaged or was tampered with; tell its operator";
 
     private final ArtifactClient tracker;
-    private final Signatures signatures;
+    private final ArtifactFinder finder;
+    private final Phases phases;
+    private final Supplier<Verifier> verifiers;
     private final OwnerKeys keys;
     private final VersionHistory history;
 
-    Resolver(ArtifactClient tracker, Signatures signatures, OwnerKeys keys, VersionHistory history) {
+    Resolver(
+            ArtifactClient tracker,
+            Phases phases,
+            Supplier<Verifier> verifiers,
+            OwnerKeys keys,
+            VersionHistory history) {
         this.tracker = tracker;
-        this.signatures = signatures;
+        this.finder = new ArtifactFinder(tracker);
+        this.phases = phases;
+        this.verifiers = verifiers;
         this.keys = keys;
         this.history = history;
     }
 
-    SignedVersion resolve(Reference reference) throws AgentException, IOException {
+    /** The version to use for a reference: for a tag whose rollout is halted, the move's signed previous version. */
+    ResolvedVersion resolve(Reference reference) throws AgentException, IOException {
         PeerName owner = ownerOf(reference);
         ArtifactName name = reference.name();
+        if (!(reference.selector() instanceof Reference.Tag tag))
+            return new ResolvedVersion(ArtifactVersion.of(target(owner, name, reference.selector())), false);
+        for (int read = 1; ; read++) {
+            SignedTag move = move(owner, name, tag);
+            Phase phase = phases.of(move);
+            if (phase == Phase.SUPERSEDED && read < MAX_READS) continue;
+            history.recordHalt(move, phase == Phase.HALTED);
+            if (phase == Phase.HALTED) return fallback(new Reference(owner, name, tag), move);
+            return new ResolvedVersion(ArtifactVersion.of(move.version()), false);
+        }
+    }
+
+    /** The version that a number or a tag points to, whatever the state of its rollout. */
+    SignedVersion target(PeerName owner, ArtifactName name, Reference.Selector selector)
+            throws AgentException, IOException {
+        return switch (selector) {
+            case Reference.Tag tag -> move(owner, name, tag).version();
+            case Reference.Version version -> version(owner, name, version);
+        };
+    }
+
+    /** The last move of a tag. */
+    SignedTag move(PeerName owner, ArtifactName name, Reference.Tag tag) throws AgentException, IOException {
         // Read before the request: a concurrent call may record a newer move while this answer is in flight.
-        Optional<VersionHistory.Entry> known = known(owner, name, reference.selector());
+        Optional<VersionHistory.Entry> known = known(owner, name, tag);
         try {
-            return switch (reference.selector()) {
-                case Reference.Tag tag -> resolveTag(owner, name, tag, known);
-                case Reference.Version version -> resolveNumber(owner, name, version);
-            };
+            SignedTag move = tracker.tag(owner, name, tag);
+            accept(new Reference(owner, name, tag), move, known);
+            return move;
         } catch (TrackerProblemException e) {
-            if (known.isPresent() && GONE.contains(e.code())) {
-                keys.pinned(owner)
-                        .ifPresent(key -> history.recordRemoval(owner, key, name, reference.selector(), known.get()));
-            }
+            recordIfGone(e, owner, name, tag, known);
             throw e;
         }
     }
 
     /** Verifies and records a move that the caller has read from the tracker. */
-    SignedVersion accept(Reference asked, SignedTag move) throws AgentException, IOException {
-        return accept(asked, move, known(move.version().owner(), asked.name(), asked.selector()));
+    void accept(Reference asked, SignedTag move) throws AgentException, IOException {
+        accept(asked, move, known(move.version().owner(), asked.name(), asked.selector()));
     }
 
     /** The last verified answer for the reference, unless it is known to be removed. Does not ask the tracker. */
-    Optional<ArtifactVersion> cached(Reference reference) throws AgentException, IOException {
-        List<PeerName> owners =
-                reference.owner() == null ? history.ownersOf(reference.name()) : List.of(reference.owner());
+    Optional<ResolvedVersion> cached(Reference reference) throws AgentException, IOException {
+        ArtifactName name = reference.name();
+        List<PeerName> owners = reference.owner() == null ? history.ownersOf(name) : List.of(reference.owner());
         if (owners.isEmpty()) return Optional.empty();
-        PeerName owner = onlyOwner(reference, owners);
-        Optional<VersionHistory.Entry> entry =
-                known(owner, reference.name(), reference.selector()).filter(known -> !known.removed());
-        if (entry.isEmpty()) return Optional.empty();
-        return known(
-                        owner,
-                        reference.name(),
-                        new Reference.Version(entry.get().version().number()))
+        PeerName owner = finder.onlyOwner(reference, owners);
+        VersionHistory.Entry entry = known(owner, name, reference.selector()).orElse(null);
+        if (entry == null || entry.removed()) return Optional.empty();
+        Long pointedTo = entry.version().number();
+        Long number = entry.halted() ? entry.previous() : pointedTo;
+        if (number == null) return Optional.empty();
+        return known(owner, name, new Reference.Version(number))
                 .filter(known -> !known.removed())
-                .map(VersionHistory.Entry::version);
+                .map(known -> new ResolvedVersion(known.version(), true, entry.halted() ? pointedTo : null));
     }
 
-    /** The artifact's verified tags. Leaves out those that {@link #resolve} would refuse as replayed. */
+    /** The artifact's verified tags. Leaves out those that {@link #resolve} would refuse as replayed, or for their writer. */
     List<SignedTag> tags(Reference reference) throws AgentException, IOException {
         PeerName owner = ownerOf(reference);
+        Verifier verifier = verifiers.get();
         List<SignedTag> tags = new ArrayList<>();
         for (SignedTag tag : tracker.tags(owner, reference.name())) {
-            Reference expected = new Reference(
-                    owner, reference.name(), new Reference.Version(tag.version().number()));
-            verify(
-                    expected,
-                    tag.version(),
-                    signatures.isValid(tag, tag.version().ownerKey()));
-            if (known(owner, reference.name(), new Reference.Tag(tag.name()))
-                    .filter(known -> known.supersedes(tag.counter()))
-                    .isEmpty()) {
-                tags.add(tag);
+            Reference expected = new Reference(owner, reference.name(), new Reference.Tag(tag.name()));
+            try {
+                verifier.verify(expected, tag);
+                if (known(owner, reference.name(), expected.selector())
+                        .filter(known -> known.supersedes(tag.counter()))
+                        .isEmpty()) {
+                    tags.add(tag);
+                }
+            } catch (AgentException e) {
+                if (!e.is(ErrorCode.NOT_A_WRITER)) throw e;
             }
         }
         return tags;
     }
 
+    /** The artifact's verified versions. Leaves out those that {@link #resolve} would refuse for their writer. */
     List<SignedVersion> versions(Reference reference, int limit) throws AgentException, IOException {
         PeerName owner = ownerOf(reference);
-        List<SignedVersion> versions = Page.atMost(
-                limit, after -> tracker.versions(owner, reference.name(), after, Math.min(limit, Page.MAX_LIMIT)));
-        for (SignedVersion version : versions) {
-            Reference expected = new Reference(owner, reference.name(), new Reference.Version(version.number()));
-            verify(expected, version, signatures.isValid(version, version.ownerKey()));
+        Verifier verifier = verifiers.get();
+        List<SignedVersion> versions = new ArrayList<>();
+        for (SignedVersion version : Page.atMost(
+                limit, after -> tracker.versions(owner, reference.name(), after, Math.min(limit, Page.MAX_LIMIT)))) {
+            try {
+                verifier.verify(
+                        new Reference(owner, reference.name(), new Reference.Version(version.number())), version);
+                versions.add(version);
+            } catch (AgentException e) {
+                if (!e.is(ErrorCode.NOT_A_WRITER)) throw e;
+            }
         }
         return versions;
     }
 
-    private SignedVersion resolveTag(
-            PeerName owner, ArtifactName name, Reference.Tag wanted, Optional<VersionHistory.Entry> known)
-            throws AgentException, IOException {
-        return accept(new Reference(owner, name, wanted), tracker.tag(owner, name, wanted), known);
-    }
-
-    private SignedVersion accept(Reference reference, SignedTag tag, Optional<VersionHistory.Entry> known)
-            throws AgentException, IOException {
-        if (!reference.selector().equals(new Reference.Tag(tag.name()))) throw wrongAnswer(reference);
-        verify(reference, tag.version(), signatures.isValid(tag, tag.version().ownerKey()));
-        if (known.isPresent() && known.get().supersedes(tag.counter())) throw replayed(reference, tag, known.get());
-        history.record(tag);
-        return tag.version();
-    }
-
-    private SignedVersion resolveNumber(PeerName owner, ArtifactName name, Reference.Version wanted)
-            throws AgentException, IOException {
-        SignedVersion version = tracker.version(owner, name, wanted.number());
-        Reference reference = new Reference(owner, name, wanted);
-        if (version.number() != wanted.number()) throw wrongAnswer(reference);
-        verify(reference, version, signatures.isValid(version, version.ownerKey()));
-        history.record(version);
-        return version;
-    }
-
-    /** The key is pinned only after the signature check, so that a damaged answer pins nothing. */
-    private void verify(Reference asked, SignedVersion version, boolean hasValidSignatures)
-            throws AgentException, IOException {
-        if (!version.owner().equals(asked.owner()) || !version.name().equals(asked.name())) throw wrongAnswer(asked);
-        if (!hasValidSignatures) {
-            throw new AgentException(
-                    AgentException.Kind.INTEGRITY,
-                    "bad-signature",
-                    "the signature of " + asked + " is invalid",
-                    ASK_OPERATOR);
+    private ResolvedVersion fallback(Reference asked, SignedTag halted) throws AgentException, IOException {
+        SignedVersion version = halted.version();
+        Reference.Version previous = halted.previous().orElseThrow(() -> noFallback(asked, version));
+        try {
+            SignedVersion instead = version(version.owner(), version.name(), previous);
+            return new ResolvedVersion(ArtifactVersion.of(instead), false, version.number());
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.VERSION_NOT_FOUND)) throw noFallback(asked, version);
+            throw e;
         }
-        keys.requirePinned(version.owner(), version.ownerKey());
-        requireUnchanged(version);
     }
 
-    private void requireUnchanged(SignedVersion version) throws AgentException {
-        Optional<ArtifactVersion> known = history.find(
-                        version.owner(), version.ownerKey(), version.name(), new Reference.Version(version.number()))
-                .map(VersionHistory.Entry::version);
-        if (known.isEmpty() || known.get().tree().equals(version.tree())) return;
-        throw new AgentException(
-                AgentException.Kind.INTEGRITY,
-                "version-changed",
-                known.get().reference() + " was " + known.get().tree() + ", but the tracker now says " + version.tree(),
-                "the number was used twice; ask " + version.owner() + " to push a new version");
+    private void accept(Reference asked, SignedTag move, Optional<VersionHistory.Entry> known)
+            throws AgentException, IOException {
+        if (!asked.selector().equals(new Reference.Tag(move.name()))) throw Verifier.wrongAnswer(asked.toString());
+        verifiers.get().verify(asked, move);
+        if (known.isPresent() && known.get().supersedes(move.counter())) throw replayed(asked, move, known.get());
+        history.record(move);
+    }
+
+    private SignedVersion version(PeerName owner, ArtifactName name, Reference.Version wanted)
+            throws AgentException, IOException {
+        Optional<VersionHistory.Entry> known = known(owner, name, wanted);
+        try {
+            SignedVersion version = tracker.version(owner, name, wanted.number());
+            Reference asked = new Reference(owner, name, wanted);
+            if (version.number() != wanted.number()) throw Verifier.wrongAnswer(asked.toString());
+            verifiers.get().verify(asked, version);
+            history.record(version);
+            return version;
+        } catch (TrackerProblemException e) {
+            recordIfGone(e, owner, name, wanted, known);
+            throw e;
+        }
+    }
+
+    private void recordIfGone(
+            TrackerProblemException problem,
+            PeerName owner,
+            ArtifactName name,
+            Reference.Selector selector,
+            Optional<VersionHistory.Entry> known)
+            throws IOException {
+        if (known.isEmpty() || !GONE.contains(problem.code())) return;
+        keys.pinned(owner).ifPresent(key -> history.recordRemoval(owner, key, name, selector, known.get()));
     }
 
     private Optional<VersionHistory.Entry> known(PeerName owner, ArtifactName name, Reference.Selector selector)
@@ -170,30 +206,15 @@ final class Resolver {
 
     private PeerName ownerOf(Reference reference) throws AgentException, TrackerException {
         if (reference.owner() != null) return reference.owner();
-        List<PeerName> owners = Page.atMost(
-                        MAX_OWNERS_SHOWN, after -> tracker.list(null, null, reference.name(), after, MAX_OWNERS_SHOWN))
-                .stream()
-                .map(ArtifactClient.Artifact::owner)
-                .toList();
-        if (owners.isEmpty()) {
-            throw new AgentException(
-                    AgentException.Kind.NOT_FOUND,
-                    ProblemCode.ARTIFACT_NOT_FOUND,
-                    "there is no artifact named \"" + reference.name() + "\"",
-                    TrackerProblems.LIST_ARTIFACTS);
-        }
-        return onlyOwner(reference, owners);
+        return finder.onlyOwner(reference, finder.owners(reference.name()));
     }
 
-    private static PeerName onlyOwner(Reference reference, List<PeerName> owners) throws AgentException {
-        if (owners.size() == 1) return owners.getFirst();
-        throw new AgentException(
-                AgentException.Kind.USAGE,
-                "ambiguous-reference",
-                "several owners have an artifact named \"" + reference.name() + "\"",
-                owners.stream()
-                        .map(owner -> owner + "/" + reference)
-                        .collect(Collectors.joining(", ", "name the owner: ", "")));
+    private static AgentException noFallback(Reference asked, SignedVersion halted) {
+        return new AgentException(
+                ErrorCode.ROLLOUT_HALTED,
+                "the rollout of v" + halted.number() + " to " + asked + " is halted, and there is no previous version",
+                "see why: fileswarm rollout status " + ShellWord.of(asked) + "; or name the version: "
+                        + ShellWord.of(ArtifactVersion.of(halted).reference()));
     }
 
     private static AgentException replayed(Reference reference, SignedTag tag, VersionHistory.Entry known) {
@@ -209,13 +230,5 @@ final class Resolver {
                         + seen,
                 "the tracker may have been restored from a backup; ask " + offered.owner() + remedy
                         + ", or name a version: " + offered.reference());
-    }
-
-    private static AgentException wrongAnswer(Reference asked) {
-        return new AgentException(
-                AgentException.Kind.INTEGRITY,
-                "wrong-version",
-                "the tracker answered a request for " + asked + " with a different artifact, version or tag",
-                ASK_OPERATOR);
     }
 }

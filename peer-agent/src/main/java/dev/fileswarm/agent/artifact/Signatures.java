@@ -1,15 +1,18 @@
 package dev.fileswarm.agent.artifact;
 
+import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerKey;
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.Signer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Creates and checks the signatures of versions and tag moves in one cluster. docs/artifacts.md specifies the payloads. */
+/** Creates and checks the signatures of versions, tag moves and lists of writers in one cluster. docs/artifacts.md specifies the payloads. */
 final class Signatures {
     private final String trackerId;
 
@@ -25,17 +28,25 @@ final class Signatures {
         return tag.withSignature(encode(signer.sign(payload(tag))));
     }
 
+    SignedWriters sign(SignedWriters list, Signer signer) {
+        return list.withSignature(encode(signer.sign(payload(list))));
+    }
+
     boolean isValid(SignedVersion version, PeerKey key) {
         return verifies(key, payload(version), version.signature());
     }
 
-    /** Checks both the move and the version that it points to. */
+    /** Checks the move alone: its version may have another signer. */
     boolean isValid(SignedTag tag, PeerKey key) {
-        return verifies(key, payload(tag), tag.signature()) && isValid(tag.version(), key);
+        return verifies(key, payload(tag), tag.signature());
+    }
+
+    boolean isValid(SignedWriters list, PeerKey key) {
+        return verifies(key, payload(list), list.signature());
     }
 
     byte[] payload(SignedVersion version) {
-        return start("fileswarm-version/1", version)
+        return start("fileswarm-version/1", version.owner(), version.name())
                 .field("number", version.number())
                 .field("tree", version.tree())
                 .field("body", version.body())
@@ -47,7 +58,7 @@ final class Signatures {
     }
 
     byte[] payload(SignedTag tag) {
-        return start("fileswarm-tag/1", tag.version())
+        return start("fileswarm-tag/1", tag.version().owner(), tag.version().name())
                 .field("tag", tag.name())
                 .field("number", tag.version().number())
                 .field("tree", tag.version().tree())
@@ -55,11 +66,22 @@ final class Signatures {
                 .finish(tag.attributes());
     }
 
-    private Payload start(String domain, SignedVersion version) {
+    byte[] payload(SignedWriters list) {
+        Payload payload =
+                start("fileswarm-writers/1", list.owner(), list.name()).field("counter", list.counter());
+        for (SignedWriters.Writer writer : list.writers()) {
+            payload.field("writer", writer.name().lowerCase()).field("key", writer.key());
+            if (writer.lastNumber() != null) payload.field("last-number", writer.lastNumber());
+            if (writer.lastCounter() != null) payload.field("last-counter", writer.lastCounter());
+        }
+        return payload.finish(Map.of());
+    }
+
+    private Payload start(String domain, PeerName owner, ArtifactName name) {
         return new Payload(domain)
                 .field("cluster", trackerId)
-                .field("owner", version.owner().lowerCase())
-                .field("name", version.name());
+                .field("owner", owner.lowerCase())
+                .field("name", name);
     }
 
     private static String encode(byte[] signature) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -35,15 +36,22 @@ final class VersionHistory {
      *
      * @param counter the tag's counter; 0 in the entry of a version number
      * @param removed whether the version or tag has since been seen to be gone
+     * @param halted whether the move's rollout was halted when it was last resolved
+     * @param previous the version to use while it is halted; null for none
      */
-    record Entry(ArtifactVersion version, long counter, boolean removed) {
+    record Entry(
+            ArtifactVersion version,
+            long counter,
+            boolean removed,
+            boolean halted,
+            @Nullable Long previous) {
         /** Whether a tag move with this counter is outdated by what this entry records. */
         boolean supersedes(long otherCounter) {
             return otherCounter < counter || (removed && otherCounter == counter);
         }
 
         private String toRemovedJson() {
-            return JSON.writeValueAsString(new Entry(version, counter, true));
+            return JSON.writeValueAsString(new Entry(version, counter, true, halted, previous));
         }
     }
 
@@ -78,6 +86,16 @@ final class VersionHistory {
         }
     }
 
+    /** Records whether the rollout of a move is halted, unless a later move is on record. */
+    synchronized void recordHalt(SignedTag move, boolean halted) {
+        String path = path(move.version(), new Reference.Tag(move.name()));
+        Long previous = move.previous().map(Reference.Version::number).orElse(null);
+        read(path)
+                .filter(known -> known.counter() == move.counter() && known.halted() != halted)
+                .map(known -> new Entry(known.version(), known.counter(), known.removed(), halted, previous))
+                .ifPresent(changed -> catalogue.value(path, JSON.writeValueAsString(changed)));
+    }
+
     /** Records that a version or tag is gone, unless a move after {@code lastSeen} has been recorded meanwhile. */
     synchronized void recordRemoval(
             PeerName owner, PeerKey key, ArtifactName name, Reference.Selector selector, Entry lastSeen) {
@@ -102,11 +120,11 @@ final class VersionHistory {
     }
 
     /**
-     * Returns a counter of at least {@code minimum} that is above every counter reserved for this name before. The
+     * Returns a counter of at least {@code minimum} that is above every counter reserved for this artifact before. The
      * counter is durable before it is signed, because a tracker can keep a signature even if it reports a failure.
      */
-    synchronized long reserveCounter(ArtifactName name, long minimum) {
-        String path = SIGNED_COUNTER_PREFIX + name;
+    synchronized long reserveCounter(PeerName owner, ArtifactName name, long minimum) {
+        String path = SIGNED_COUNTER_PREFIX + name + "/" + owner.lowerCase();
         long counter =
                 Math.max(minimum, catalogue.value(path).map(Long::parseLong).orElse(0L) + 1);
         catalogue.value(path, Long.toString(counter));
@@ -122,7 +140,8 @@ final class VersionHistory {
     }
 
     private static String entry(SignedVersion version, long counter) {
-        return JSON.writeValueAsString(new Entry(ArtifactVersion.of(version).withoutCopyCount(), counter, false));
+        return JSON.writeValueAsString(
+                new Entry(ArtifactVersion.of(version).withoutCopyCount(), counter, false, false, null));
     }
 
     private static String path(SignedVersion version, Reference.Selector selector) {

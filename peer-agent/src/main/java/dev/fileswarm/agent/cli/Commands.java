@@ -40,6 +40,8 @@ import dev.fileswarm.agent.cli.command.people.MessageCommand;
 import dev.fileswarm.agent.cli.command.people.PrivateCommand;
 import dev.fileswarm.agent.cli.command.people.UnblockCommand;
 import dev.fileswarm.agent.cli.command.people.WhoCommand;
+import dev.fileswarm.agent.cli.command.rollout.RollbackCommand;
+import dev.fileswarm.agent.cli.command.rollout.RolloutCommand;
 import dev.fileswarm.agent.cli.command.search.DiffCommand;
 import dev.fileswarm.agent.cli.command.search.ListCommand;
 import dev.fileswarm.agent.cli.command.search.LsCommand;
@@ -57,6 +59,7 @@ import dev.fileswarm.agent.cli.command.share.TagCommand;
 import dev.fileswarm.agent.cli.command.share.UntagCommand;
 import dev.fileswarm.agent.cli.command.share.VerifyCommand;
 import dev.fileswarm.agent.cli.command.share.WithdrawCommand;
+import dev.fileswarm.agent.cli.command.share.WritersCommand;
 import dev.fileswarm.agent.cli.command.shell.ShellCommand;
 import dev.fileswarm.agent.cli.command.subscribe.SubscribeCommand;
 import dev.fileswarm.agent.cli.command.subscribe.SubscriptionsCommand;
@@ -113,6 +116,8 @@ final class Commands {
             RegisterCommand.class,
             ResumeCommand.class,
             RmCommand.class,
+            RollbackCommand.class,
+            RolloutCommand.class,
             SearchCommand.class,
             SearchChunkCommand.class,
             SearchFileCommand.class,
@@ -135,7 +140,8 @@ final class Commands {
             VersionsCommand.class,
             WhoCommand.class,
             WhyCommand.class,
-            WithdrawCommand.class));
+            WithdrawCommand.class,
+            WritersCommand.class));
 
     private final Map<String, Class<? extends Command>> byName = new TreeMap<>();
 

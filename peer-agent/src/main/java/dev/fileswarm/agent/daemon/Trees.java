@@ -3,11 +3,13 @@ package dev.fileswarm.agent.daemon;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.download.targets.TreeEstimates;
 import dev.fileswarm.agent.download.targets.TreeIndexes;
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchEstimate;
@@ -15,8 +17,10 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.WriterChange;
 import dev.fileswarm.agent.tree.share.TreePublisher;
 import java.io.IOException;
 import java.util.List;
@@ -54,6 +58,35 @@ record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes, 
     }
 
     @Override
+    public TagChange startRollout(RolloutRequest request) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(
+                () -> artifacts.startRollout(parse(request.reference()), parseTag(request.tag()), request.strategy()));
+    }
+
+    @Override
+    public TagChange rollBack(RolloutRequest request) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(
+                () -> artifacts.rollBack(parse(request.reference()), parseTag(request.tag()), request.strategy()));
+    }
+
+    @Override
+    public List<ArtifactWriter> writers(String artifact) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.writers(parse(artifact)));
+    }
+
+    @Override
+    public WriterChange addWriter(String artifact, String peer)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.addWriter(parse(artifact), parsePeer(peer)));
+    }
+
+    @Override
+    public WriterChange removeWriter(String artifact, String peer)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.removeWriter(parse(artifact), parsePeer(peer)));
+    }
+
+    @Override
     public ArtifactVersion untag(String artifact, String tag) throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> artifacts.untag(parse(artifact), parseTag(tag)));
     }
@@ -73,6 +106,18 @@ record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes, 
     public FetchEstimate estimate(FetchRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> estimates.estimate(request, listener));
+    }
+
+    private static PeerName parsePeer(String peer) throws AgentException {
+        try {
+            return new PeerName(peer);
+        } catch (IllegalArgumentException e) {
+            throw new AgentException(
+                    AgentException.Kind.USAGE,
+                    "name-invalid",
+                    String.valueOf(e.getMessage()),
+                    "list the peers: fileswarm who");
+        }
     }
 
     private static Reference.Tag parseTag(String tag) throws AgentException {

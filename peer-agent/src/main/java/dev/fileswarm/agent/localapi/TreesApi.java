@@ -5,13 +5,16 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.FetchEstimate;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.WriterChange;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +34,16 @@ final class TreesApi implements TreesService {
             Endpoint.post("trees/tags", String.class).returningList(ArtifactTag.class);
     private static final Endpoint<Tagging, TagChange> TAG =
             Endpoint.post("trees/tag", Tagging.class).returning(TagChange.class);
+    private static final Endpoint<RolloutRequest, TagChange> START_ROLLOUT =
+            Endpoint.post("trees/rollouts", RolloutRequest.class).returning(TagChange.class);
+    private static final Endpoint<RolloutRequest, TagChange> ROLL_BACK =
+            Endpoint.post("trees/rollback", RolloutRequest.class).returning(TagChange.class);
+    private static final Endpoint<String, List<ArtifactWriter>> WRITERS =
+            Endpoint.post("trees/writers", String.class).returningList(ArtifactWriter.class);
+    private static final Endpoint<Writer, WriterChange> ADD_WRITER =
+            Endpoint.post("trees/writers/add", Writer.class).returning(WriterChange.class);
+    private static final Endpoint<Writer, WriterChange> REMOVE_WRITER =
+            Endpoint.post("trees/writers/remove", Writer.class).returning(WriterChange.class);
     private static final Endpoint<Tagging, ArtifactVersion> UNTAG =
             Endpoint.post("trees/untag", Tagging.class).returning(ArtifactVersion.class);
     private static final Endpoint<Removal, String> REMOVE =
@@ -59,6 +72,13 @@ final class TreesApi implements TreesService {
         }
     }
 
+    record Writer(String artifact, String peer) {
+        Writer {
+            if (artifact == null || peer == null)
+                throw new IllegalArgumentException("an artifact and a peer are needed");
+        }
+    }
+
     record Removal(String reference, boolean untag) {
         Removal {
             if (reference == null) throw new IllegalArgumentException("a reference is needed");
@@ -77,6 +97,11 @@ final class TreesApi implements TreesService {
         routes.add(VERSIONS, query -> trees.versions(query.reference(), query.limit()));
         routes.add(TAGS, trees::tags);
         routes.add(TAG, tagging -> trees.tag(tagging.reference(), tagging.tag()));
+        routes.add(START_ROLLOUT, trees::startRollout);
+        routes.add(ROLL_BACK, trees::rollBack);
+        routes.add(WRITERS, trees::writers);
+        routes.add(ADD_WRITER, writer -> trees.addWriter(writer.artifact(), writer.peer()));
+        routes.add(REMOVE_WRITER, writer -> trees.removeWriter(writer.artifact(), writer.peer()));
         routes.add(UNTAG, tagging -> trees.untag(tagging.reference(), tagging.tag()));
         routes.add(REMOVE, removal -> trees.remove(removal.reference(), removal.untag()));
         routes.addStreaming(ESTIMATE, (request, events, _) -> trees.estimate(request, events::accept));
@@ -106,6 +131,31 @@ final class TreesApi implements TreesService {
     @Override
     public TagChange tag(String reference, String tag) throws AgentException, IOException {
         return client.call(TAG, new Tagging(reference, tag));
+    }
+
+    @Override
+    public TagChange startRollout(RolloutRequest request) throws AgentException, IOException {
+        return client.call(START_ROLLOUT, request);
+    }
+
+    @Override
+    public TagChange rollBack(RolloutRequest request) throws AgentException, IOException {
+        return client.call(ROLL_BACK, request);
+    }
+
+    @Override
+    public List<ArtifactWriter> writers(String artifact) throws AgentException, IOException {
+        return client.call(WRITERS, artifact);
+    }
+
+    @Override
+    public WriterChange addWriter(String artifact, String peer) throws AgentException, IOException {
+        return client.call(ADD_WRITER, new Writer(artifact, peer));
+    }
+
+    @Override
+    public WriterChange removeWriter(String artifact, String peer) throws AgentException, IOException {
+        return client.call(REMOVE_WRITER, new Writer(artifact, peer));
     }
 
     @Override

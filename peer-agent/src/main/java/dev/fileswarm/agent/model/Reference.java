@@ -66,6 +66,11 @@ public record Reference(@Nullable PeerName owner, ArtifactName name, Selector se
                 owner, new ArtifactName(rest.substring(0, colon)), parseSelector(rest.substring(colon + 1)));
     }
 
+    /** Another version or tag of the same artifact. */
+    public Reference withSelector(Selector newSelector) {
+        return new Reference(owner, name, newSelector);
+    }
+
     /** The text that {@link #parse} reads; {@code :latest} is left out. */
     @Override
     public String toString() {

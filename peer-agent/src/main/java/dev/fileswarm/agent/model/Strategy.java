@@ -2,6 +2,7 @@ package dev.fileswarm.agent.model;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,11 @@ public record Strategy(@Nullable String canary, boolean together) {
     /** Whether a move with these attributes has a strategy, well-formed or not. Only such a rollout can halt. */
     public static boolean presentIn(Map<String, String> attributes) {
         return attributes.containsKey(CANARY) || attributes.containsKey(TOGETHER);
+    }
+
+    /** Whether a move with these attributes has this strategy. */
+    public boolean isThatOf(Map<String, String> attributes) {
+        return Objects.equals(canary, attributes.get(CANARY)) && together == attributes.containsKey(TOGETHER);
     }
 
     /** The attributes that {@link #of} reads. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.SignedWriters;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -50,6 +51,11 @@ public record ArtifactVersion(
 
     public ArtifactVersion withoutCopyCount() {
         return new ArtifactVersion(owner, name, number, tree, body, size, files, time, message, attributes, null);
+    }
+
+    /** The peer that signed this version: a writer, or else the owner. */
+    public String pushedBy() {
+        return attributes.getOrDefault(SignedWriters.ATTRIBUTE, owner);
     }
 
     /** The reference to exactly this version, such as {@code anna/model:v7}. */

@@ -30,6 +30,10 @@ public enum ErrorCode {
     INTERNAL("internal", Kind.FAILED),
 
     BAD_REFERENCE("bad-reference", Kind.USAGE),
+    /** A version or move is signed by a peer that the owner's list does not allow to. */
+    NOT_A_WRITER("not-a-writer", Kind.INTEGRITY),
+    /** A tag's rollout is halted, and the tag has no previous version. */
+    ROLLOUT_HALTED("rollout-halted", Kind.FAILED),
     BAD_PATTERN("bad-pattern", Kind.USAGE),
     INVALID_INDEX("invalid-index", Kind.INTEGRITY),
     /** A tree to download has a link that leaves it. */

@@ -7,6 +7,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param created false if an existing version has the same tree, so that none was added
  * @param moved false if the tag already pointed to the version
+ * @param counter the counter of the tag's move, which identifies its rollout
  */
 @NullMarked
-public record PublishedVersion(ArtifactVersion version, boolean created, boolean moved) {}
+public record PublishedVersion(ArtifactVersion version, boolean created, boolean moved, long counter) {}

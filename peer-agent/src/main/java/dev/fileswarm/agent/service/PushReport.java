@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param created false if an existing version has this tree
  * @param moved false if the tag already pointed to the version
+ * @param counter the counter of the tag's move, which identifies its rollout
  * @param bytesRead how much was hashed, as opposed to known from the previous push
  * @param servedFrom the pushed path, or the snapshot of it
  */
@@ -16,6 +17,7 @@ public record PushReport(
         ArtifactVersion version,
         boolean created,
         boolean moved,
+        long counter,
         long bytesRead,
         ScanSummary summary,
         String servedFrom) {}

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.tree.scan.LinkPolicy;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * A folder or a file to publish as the next version of an artifact.
  *
  * @param path absolute
- * @param name {@code NAME[:TAG]}, as {@link PushTarget} parses it
+ * @param name {@code [OWNER/]NAME[:TAG]}, as {@link PushTarget} parses it
  * @param exclude gitignore-style patterns of the paths to leave out
  * @param snapshot whether to serve a copy in the home instead of the path itself
  * @param rehash whether to read files even though they look unchanged
@@ -26,7 +27,8 @@ public record PushRequest(
         boolean snapshot,
         boolean rehash,
         Map<String, String> attributes,
-        boolean move) {
+        boolean move,
+        Strategy strategy) {
     public PushRequest {
         if (path == null || name == null || message == null || links == null) {
             throw new IllegalArgumentException("a path, a name, a message and a link policy are needed");
@@ -34,6 +36,21 @@ public record PushRequest(
         exclude = exclude == null ? List.of() : List.copyOf(exclude);
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
         if (move && !snapshot) throw new IllegalArgumentException("only a snapshot can be moved");
+        strategy = strategy == null ? Strategy.NONE : strategy;
+    }
+
+    /** A push whose subscribers switch as soon as they have the version. */
+    public PushRequest(
+            String path,
+            String name,
+            String message,
+            List<String> exclude,
+            LinkPolicy links,
+            boolean snapshot,
+            boolean rehash,
+            Map<String, String> attributes,
+            boolean move) {
+        this(path, name, message, exclude, links, snapshot, rehash, attributes, move, Strategy.NONE);
     }
 
     /** A push without attributes that leaves the path where it is. */
@@ -46,5 +63,9 @@ public record PushRequest(
             boolean snapshot,
             boolean rehash) {
         this(path, name, message, exclude, links, snapshot, rehash, Map.of(), /* move= */ false);
+    }
+
+    public PushRequest withStrategy(Strategy newStrategy) {
+        return new PushRequest(path, name, message, exclude, links, snapshot, rehash, attributes, move, newStrategy);
     }
 }

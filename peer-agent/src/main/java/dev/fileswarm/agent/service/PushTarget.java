@@ -1,20 +1,35 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.model.Strategy;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** The artifact that a push adds to, and the tag that it moves. */
+/**
+ * The artifact that a push adds to, the tag that it moves, and how subscribers follow the move.
+ *
+ * @param owner null for this peer
+ */
 @NullMarked
-public record PushTarget(ArtifactName name, Reference.Tag tag) {
+public record PushTarget(@Nullable PeerName owner, ArtifactName name, Reference.Tag tag, Strategy strategy) {
     /**
-     * Parses {@code NAME[:TAG]}. Without a tag it means {@code latest}.
+     * Parses {@code [OWNER/]NAME[:TAG]}. Without a tag it means {@code latest}.
      *
      * @throws IllegalArgumentException naming the part that is invalid
      */
     public static PushTarget parse(String text) {
-        int colon = text.indexOf(':');
-        if (colon < 0) return new PushTarget(new ArtifactName(text), Reference.Tag.LATEST);
-        return new PushTarget(new ArtifactName(text.substring(0, colon)), new Reference.Tag(text.substring(colon + 1)));
+        Reference reference = Reference.parse(text);
+        Reference.Tag tag = new Reference.Tag(reference.selector().toString());
+        return new PushTarget(reference.owner(), reference.name(), tag, Strategy.NONE);
+    }
+
+    public PushTarget withStrategy(Strategy newStrategy) {
+        return new PushTarget(owner, name, tag, newStrategy);
+    }
+
+    public Reference reference() {
+        return new Reference(owner, name, tag);
     }
 }

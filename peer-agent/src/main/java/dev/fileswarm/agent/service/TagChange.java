@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param previous the number of the version that the tag pointed to before; null for a new tag
  * @param moved false if the tag already pointed to the version
+ * @param counter the counter of the tag's move, which identifies its rollout
  */
 @NullMarked
-public record TagChange(ArtifactVersion version, @Nullable Long previous, boolean moved) {}
+public record TagChange(ArtifactVersion version, @Nullable Long previous, boolean moved, long counter) {}

@@ -59,8 +59,6 @@ public final class TrackerProblems {
             case ProblemCode.UNKNOWN_PEER -> "see who is online: fileswarm who";
             case ProblemCode.PEER_OFFLINE -> "leave a message instead: fileswarm message NAME TEXT";
             case ProblemCode.ARTIFACT_NOT_FOUND -> LIST_ARTIFACTS;
-            case ProblemCode.VERSION_NOT_FOUND, ProblemCode.TAG_NOT_FOUND ->
-                "list the versions: fileswarm versions NAME";
             case ProblemCode.VERSION_CONFLICT -> "other pushes to this name are running; try again";
             case ProblemCode.INBOX_FULL -> "try again when the recipient has read some messages";
             case ProblemCode.MESSAGE_TOO_LONG -> "send it in parts, or offer it as a file";

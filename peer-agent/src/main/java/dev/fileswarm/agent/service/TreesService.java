@@ -21,8 +21,23 @@ public interface TreesService {
     /** Returns the verified tags of an artifact, by name. */
     List<ArtifactTag> tags(String reference) throws AgentException, IOException, InterruptedException;
 
-    /** Points a tag at the version that a reference to one of this peer's artifacts names. */
+    /** Points a tag at the version that a reference names. For the artifact's owner and writers. */
     TagChange tag(String reference, String tag) throws AgentException, IOException, InterruptedException;
+
+    /** Like {@link #tag}, with a strategy. It replaces another strategy for the same version until that is released. */
+    TagChange startRollout(RolloutRequest request) throws AgentException, IOException, InterruptedException;
+
+    /** Moves a tag back to the version that it had before its last move. */
+    TagChange rollBack(RolloutRequest request) throws AgentException, IOException, InterruptedException;
+
+    /** Returns the current and the removed writers of an artifact. Without an owner, it is this peer's. */
+    List<ArtifactWriter> writers(String artifact) throws AgentException, IOException, InterruptedException;
+
+    /** Lets a peer push to one of this peer's artifacts. */
+    WriterChange addWriter(String artifact, String peer) throws AgentException, IOException, InterruptedException;
+
+    /** Ends a writer's access. What it has pushed stays valid. */
+    WriterChange removeWriter(String artifact, String peer) throws AgentException, IOException, InterruptedException;
 
     /** Removes a tag from one of this peer's artifacts, and returns the version that it pointed to. */
     ArtifactVersion untag(String artifact, String tag) throws AgentException, IOException, InterruptedException;

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class ArtifactClient {
     private static final JavaType TAGS = Json.type(Page.class, SignedTag.class);
     private static final JavaType VERSION = Json.type(SignedVersion.class);
     private static final JavaType VERSIONS = Json.type(Page.class, SignedVersion.class);
+    private static final JavaType WRITERS = Json.type(SignedWriters.class);
 
     private final TrackerClient tracker;
 
@@ -68,6 +70,8 @@ public final class ArtifactClient {
 
     private record MoveBody(long number, long counter, Map<String, String> attributes, String signature) {}
 
+    private record WritersBody(long counter, List<SignedWriters.Writer> writers, String signature) {}
+
     ArtifactClient(TrackerClient tracker) {
         this.tracker = tracker;
     }
@@ -112,6 +116,14 @@ public final class ArtifactClient {
 
     public SignedVersion version(PeerName owner, ArtifactName name, long number) throws TrackerException {
         return tracker.get(new Query(path(owner, name) + "/versions/" + number), VERSION);
+    }
+
+    /** Counts the online peers other than {@code except} that hold a whole version. */
+    public int completeCopies(PeerName owner, ArtifactName name, long number, @Nullable PeerName except)
+            throws TrackerException {
+        SignedVersion version =
+                tracker.get(new Query(path(owner, name) + "/versions/" + number).with("except", except), VERSION);
+        return version.completeCopies();
     }
 
     /** Lists versions, newest first. */
@@ -167,6 +179,24 @@ public final class ArtifactClient {
 
     public void remove(PeerName owner, ArtifactName name) throws TrackerException {
         tracker.delete(new Query(path(owner, name)), ProblemCode.ARTIFACT_NOT_FOUND);
+    }
+
+    /** The artifact's list of writers; empty if its owner has signed none. */
+    public Optional<SignedWriters> writers(PeerName owner, ArtifactName name) throws TrackerException {
+        try {
+            return Optional.of(tracker.get(new Query(path(owner, name) + "/writers"), WRITERS));
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.WRITERS_NOT_FOUND)) return Optional.empty();
+            throw e;
+        }
+    }
+
+    /** Replaces the list of writers. Fails with {@link ProblemCode#VERSION_CONFLICT} if a later list is stored. */
+    public void setWriters(SignedWriters list) throws TrackerException {
+        tracker.send(
+                "PUT",
+                new Query(path(list.owner(), list.name()) + "/writers"),
+                new WritersBody(list.counter(), list.writers(), list.signature()));
     }
 
     private static Query tagPath(PeerName owner, ArtifactName name, String tag) {

@@ -58,6 +58,14 @@ public record Rollout(
         return phase.equals("released");
     }
 
+    public boolean complete() {
+        return status.equals("complete");
+    }
+
+    public boolean failed() {
+        return status.equals("failed");
+    }
+
     /** The tag, with its artifact and owner. */
     public Reference reference() {
         return new Reference(owner, name, new Reference.Tag(tag));

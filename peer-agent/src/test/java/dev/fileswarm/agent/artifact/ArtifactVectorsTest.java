@@ -7,9 +7,11 @@ import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.agent.tracker.TrackerAddress;
@@ -25,6 +27,7 @@ import java.security.spec.NamedParameterSpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -34,6 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
 class ArtifactVectorsTest {
     private static final JsonNode VECTORS = new JsonMapper().readTree(Path.of("..", "docs", "artifact-vectors.json"));
     private static final PeerKey KEY = PeerKey.parse(VECTORS.get("publicKey").asString());
+    private static final PeerName OWNER = new PeerName("anna");
+    private static final ArtifactName NAME = new ArtifactName("any");
 
     private final Signatures signatures = new Signatures(VECTORS.get("cluster").asString());
 
@@ -54,7 +59,7 @@ class ArtifactVectorsTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("signed")
     void buildsTheSamePayloadsAndSignatures(JsonNode vector) throws Exception {
-        SignedTag tag = receive(vector.get("tag"));
+        SignedTag tag = receive(vector.get("tag"), client -> client.tag(OWNER, NAME, Reference.Tag.LATEST));
         Signer signer = signer();
 
         assertThat(signatures.payload(tag.version()))
@@ -66,7 +71,21 @@ class ArtifactVectorsTest {
         assertThat(signatures.sign(tag.version().withSignature(""), signer)).isEqualTo(tag.version());
         assertThat(signatures.sign(tag.withSignature(""), signer)).isEqualTo(tag);
         assertThat(signatures.isValid(tag, KEY)).isTrue();
+        assertThat(signatures.isValid(tag.version(), KEY)).isTrue();
         assertThat(new Signatures("another-cluster").isValid(tag, KEY)).isFalse();
+    }
+
+    @Test
+    void buildsTheSamePayloadAndSignatureForAListOfWriters() throws Exception {
+        SignedWriters list = receive(
+                VECTORS.at("/writers/list"),
+                client -> client.writers(OWNER, NAME).orElseThrow());
+
+        assertThat(signatures.payload(list))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(VECTORS.at("/writers/payload").asString());
+        assertThat(signatures.sign(list.withSignature(""), signer())).isEqualTo(list);
+        assertThat(signatures.isValid(list, KEY)).isTrue();
     }
 
     @ParameterizedTest(name = "{index}")
@@ -83,13 +102,17 @@ class ArtifactVectorsTest {
                 .withMessageContaining("1 to 255 bytes");
     }
 
+    private interface Call<T> {
+        T make(ArtifactClient client) throws IOException;
+    }
+
     /** Parses the JSON as the tracker's answer. */
-    private static SignedTag receive(JsonNode tag) throws IOException {
+    private static <T> T receive(JsonNode answer, Call<T> call) throws IOException {
         try (FakeTracker tracker = FakeTracker.start();
                 TrackerClient client = new TrackerClient(
                         List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (failure, attempt, of) -> {})) {
-            tracker.intercept(request -> FakeTracker.json(200, "application/json", tag));
-            return client.artifacts().tag(new PeerName("anna"), new ArtifactName("any"), Reference.Tag.LATEST);
+            tracker.intercept(request -> FakeTracker.json(200, "application/json", answer));
+            return call.make(client.artifacts());
         }
     }
 

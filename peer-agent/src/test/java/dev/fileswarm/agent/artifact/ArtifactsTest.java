@@ -1,9 +1,10 @@
 package dev.fileswarm.agent.artifact;
 
+import static dev.fileswarm.agent.artifact.ArtifactAgents.BODY;
+import static dev.fileswarm.agent.artifact.ArtifactAgents.assertFails;
+import static dev.fileswarm.agent.artifact.ArtifactAgents.tree;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
@@ -15,21 +16,14 @@ import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.ResolvedVersion;
 import dev.fileswarm.agent.store.Catalogue;
-import dev.fileswarm.agent.time.Clock;
-import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.tracker.RetryListener;
-import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.TestSigner;
-import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.transfer.KnownPeers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,7 +34,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,32 +46,29 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 class ArtifactsTest {
-    private static final CallPolicy ONE_TRY =
-            new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(20));
     private static final PushTarget MODEL = PushTarget.parse("model");
     private static final Reference.Tag STABLE = new Reference.Tag("stable");
-    private static final ContentId BODY = ContentId.parse("b".repeat(64) + "-16384");
 
     @TempDir
     Path homes;
 
-    private final List<AutoCloseable> opened = new ArrayList<>();
     private final TestSigner annasKey = TestSigner.fresh();
+    private ArtifactAgents agents;
     private FakeTracker tracker;
     private Artifacts anna;
     private Artifacts ben;
 
     @BeforeEach
     void start() throws IOException {
-        tracker = FakeTracker.start();
-        anna = agent("anna", annasKey, "anna");
-        ben = agent("ben", TestSigner.fresh(), "ben");
+        agents = new ArtifactAgents(homes);
+        tracker = agents.tracker();
+        anna = agents.agent("anna", annasKey, "anna");
+        ben = agents.agent("ben", TestSigner.fresh(), "ben");
     }
 
     @AfterEach
     void stop() throws Exception {
-        closeAgents();
-        tracker.close();
+        agents.stop();
     }
 
     @Test
@@ -300,8 +290,8 @@ class ArtifactsTest {
         publish(anna, 1);
         publish(anna, 2);
         resolve("anna/model");
-        closeAgents();
-        ben = agent("ben2", TestSigner.fresh(), "ben");
+        agents.closeAgents();
+        ben = agents.agent("ben2", TestSigner.fresh(), "ben");
         tracker.artifacts.restore("anna", "model", 1);
 
         assertFails(Kind.INTEGRITY, "tag-replayed", () -> resolve("anna/model"));
@@ -326,7 +316,7 @@ class ArtifactsTest {
         publish(anna, 1);
         resolve("anna/model");
         tracker.artifacts.restore("anna", "model", 0);
-        publish(agent("anna", annasKey, "anna-without-history"), 2);
+        publish(agents.agent("anna", annasKey, "anna-without-history"), 2);
 
         assertFails(Kind.INTEGRITY, "version-changed", () -> resolve("anna/model:v1"));
     }
@@ -337,10 +327,10 @@ class ArtifactsTest {
         resolve("anna/model");
         tracker.forgetPeers();
         tracker.artifacts.restore("anna", "model", 0);
-        publish(agent("anna", TestSigner.fresh(), "successor"), 2);
+        publish(agents.agent("anna", TestSigner.fresh(), "successor"), 2);
 
         assertFails(Kind.INTEGRITY, "key-changed", () -> resolve("anna/model"));
-        knownPeers("ben").forget(FakeTracker.TRACKER_ID, new PeerName("anna"));
+        agents.knownPeers("ben").forget(FakeTracker.TRACKER_ID, new PeerName("anna"));
         assertThat(resolve("anna/model").version().tree()).isEqualTo(tree(2));
     }
 
@@ -362,7 +352,7 @@ class ArtifactsTest {
     void aHistoryEntryWithoutTheOptionalFieldsIsRead() throws Exception {
         publish(anna, 1);
         resolve("anna/model");
-        closeAgents();
+        agents.closeAgents();
         try (Catalogue catalogue = Catalogue.open(homes.resolve("ben"))) {
             catalogue.values("artifact/").forEach((path, json) -> {
                 ObjectNode entry = (ObjectNode) new JsonMapper().readTree(json);
@@ -371,7 +361,7 @@ class ArtifactsTest {
                 catalogue.value(path, entry.toString());
             });
         }
-        ben = agent("ben2", TestSigner.fresh(), "ben");
+        ben = agents.agent("ben2", TestSigner.fresh(), "ben");
         tracker.away(true);
 
         assertThat(resolve("anna/model").version().attributes()).isEmpty();
@@ -423,7 +413,7 @@ class ArtifactsTest {
         assertThat(pinnedByBen()).contains(annasKey.key());
 
         assertFails(Kind.NOT_FOUND, "unknown-peer", () -> ben.pinOwner(new PeerName("nobody")));
-        knownPeers("anna")
+        agents.knownPeers("anna")
                 .pin(
                         FakeTracker.TRACKER_ID,
                         new PeerName("ben"),
@@ -450,8 +440,7 @@ class ArtifactsTest {
     }
 
     private List<ArtifactVersion> search(String words, PeerName owner, int limit) throws IOException {
-        try (TrackerClient client =
-                new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), ONE_TRY, RetryListener.NONE)) {
+        try (TrackerClient client = agents.client()) {
             return client.artifacts().latest(words, owner, limit).stream()
                     .map(ArtifactVersion::of)
                     .toList();
@@ -459,64 +448,28 @@ class ArtifactsTest {
     }
 
     private SignedTag lastMove() throws IOException {
-        try (TrackerClient client =
-                new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), ONE_TRY, RetryListener.NONE)) {
+        try (TrackerClient client = agents.client()) {
             return client.artifacts().tag(new PeerName("anna"), MODEL.name(), Reference.Tag.LATEST);
         }
     }
 
-    private Artifacts agent(String name, TestSigner signer, String home) throws IOException {
-        TrackerClient client =
-                new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), ONE_TRY, (failure, attempt, of) -> {});
-        opened.add(client);
-        PeerName self = new PeerName(name);
-        client.useToken(new SignOn(client, signer, null)
-                .register(self, SignOn.ListenPorts.NONE, null)
-                .token());
-        Catalogue catalogue = Catalogue.open(homes.resolve(home));
-        opened.add(catalogue);
-        return new Artifacts(client, FakeTracker.TRACKER_ID, self, signer, knownPeers(home), catalogue, Clock.system());
-    }
-
-    private void closeAgents() throws Exception {
-        for (AutoCloseable part : opened) part.close();
-        opened.clear();
-    }
-
-    private KnownPeers knownPeers(String home) {
-        return new KnownPeers(homes.resolve(home).resolve("known_peers"));
-    }
-
     private Optional<PeerKey> pinnedByBen() throws IOException {
-        return knownPeers("ben").keyOf(FakeTracker.TRACKER_ID, new PeerName("anna"));
+        return agents.knownPeers("ben").keyOf(FakeTracker.TRACKER_ID, new PeerName("anna"));
     }
 
     private ResolvedVersion resolve(String reference) throws AgentException, IOException {
         return ben.resolve(Reference.parse(reference));
     }
 
-    private static PublishedVersion publish(Artifacts owner, int seed) throws AgentException {
+    private static PublishedVersion publish(Artifacts owner, int seed) throws AgentException, IOException {
         return owner.publish(MODEL, tree(seed), BODY, 9, 1, "", Map.of());
     }
 
-    private PublishedVersion publishAs(String tag, int seed) throws AgentException {
+    private PublishedVersion publishAs(String tag, int seed) throws AgentException, IOException {
         return anna.publish(PushTarget.parse("model:" + tag), tree(seed), BODY, 9, 1, "", Map.of());
     }
 
     private static Reference reference(String text) {
         return Reference.parse(text);
-    }
-
-    private static String tree(int seed) {
-        return "tree-%064x-100".formatted(seed);
-    }
-
-    private static AgentException assertFails(Kind kind, String code, ThrowingCallable call) {
-        AgentException failure = catchThrowableOfType(AgentException.class, call);
-        assertThat(failure)
-                .isNotNull()
-                .extracting(AgentException::kind, AgentException::code)
-                .containsExactly(kind, code);
-        return failure;
     }
 }

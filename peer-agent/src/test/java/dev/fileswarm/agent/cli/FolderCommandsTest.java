@@ -261,7 +261,7 @@ class FolderCommandsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "push SOURCE anna/x | bad-reference",
+                "push SOURCE anna/x/y | bad-reference",
                 "push SOURCE/none | file-not-found",
                 "push SOURCE --follow-links --outside-links | usage",
                 "push SOURCE --exclude [ | bad-pattern",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.hub.StandInHub;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import dev.fileswarm.agent.transfer.Await;
 import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
@@ -114,6 +115,14 @@ class JsonPageTest {
                     "--wait");
             check(anna, "subscriptions");
             check(anna, "unsubscribe", "anna/model");
+            tracker.rollouts.play(Step.of("released", "web downloading"), Step.of("released", "web live"));
+            check(anna, "rollback", "model", "--wait");
+            check(anna, "rollout", "start", "model:beta", "--canary", "1", "--wait");
+            check(anna, "rollout", "status", "model");
+            check(anna, "rollout", "retry", "model");
+            check(anna, "push", model.toString(), "--wait");
+            check(anna, "writers", "model", "add", "ben");
+            check(anna, "writers", "model");
             check(anna, "untag", "model:beta");
             check(anna, "rm", "model:v1");
             try (StandInHub hub = new StandInHub()) {

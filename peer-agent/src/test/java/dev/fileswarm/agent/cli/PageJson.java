@@ -20,7 +20,7 @@ final class PageJson {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern CODE = Pattern.compile("`([^`\n]+)`");
     private static final Pattern REFERENCE =
-            Pattern.compile("\\[(?:list|get|downloads|search-file|register)]\\(#([a-z-]+)\\)");
+            Pattern.compile("\\[(?:list|get|downloads|search-file|register|rollout)]\\(#([a-z-]+)\\)");
 
     /** By command: the samples of each type. */
     private final Map<String, Map<String, List<JsonNode>>> samples = new TreeMap<>();

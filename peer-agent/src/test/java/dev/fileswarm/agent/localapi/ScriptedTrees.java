@@ -4,14 +4,17 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchEstimate;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.WriterChange;
 import java.util.List;
 
 /** An agent without artifacts. The commands' tests take these calls through the local API to a real agent. */
@@ -38,6 +41,31 @@ final class ScriptedTrees implements TreesService {
 
     @Override
     public TagChange tag(String reference, String tag) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public TagChange startRollout(RolloutRequest request) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public TagChange rollBack(RolloutRequest request) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public List<ArtifactWriter> writers(String artifact) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public WriterChange addWriter(String artifact, String peer) throws AgentException {
+        throw notFound();
+    }
+
+    @Override
+    public WriterChange removeWriter(String artifact, String peer) throws AgentException {
         throw notFound();
     }
 

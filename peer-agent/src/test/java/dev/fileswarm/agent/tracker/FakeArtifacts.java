@@ -8,16 +8,18 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
+import java.util.function.ToIntBiFunction;
 import okhttp3.HttpUrl;
 
 /** The artifact routes of {@link FakeTracker}. Stores what it is sent without checking signatures. */
 public final class FakeArtifacts {
     private final Function<String, FakeTracker.FakePeer> peers;
-    private final ToIntFunction<List<String>> completeCopies;
+    private final ToIntBiFunction<List<String>, String> completeCopies;
 
     /** By name, then owner. */
     private final Map<String, Artifact> artifacts = new TreeMap<>();
+
+    private final Map<String, Map<String, Object>> writers = new TreeMap<>();
 
     private static final class Artifact {
         final NavigableMap<Long, Map<String, Object>> versions = new TreeMap<>();
@@ -46,7 +48,7 @@ public final class FakeArtifacts {
     /** A removal has the number 0. */
     private record Move(String tag, long number, Map<String, Object> fields) {}
 
-    FakeArtifacts(Function<String, FakeTracker.FakePeer> peers, ToIntFunction<List<String>> completeCopies) {
+    FakeArtifacts(Function<String, FakeTracker.FakePeer> peers, ToIntBiFunction<List<String>, String> completeCopies) {
         this.peers = peers;
         this.completeCopies = completeCopies;
     }
@@ -74,10 +76,35 @@ public final class FakeArtifacts {
         existing(owner, name).moves.getLast().fields().put(field, value);
     }
 
+    public synchronized SignedTag lastMove(String owner, String name, String tag) {
+        Artifact artifact = existing(owner, name);
+        return Json.read(Json.write(view(artifact, existingTag(artifact, tag))), Json.type(SignedTag.class));
+    }
+
+    /** A copy of the stored list of writers. */
+    public synchronized Map<String, Object> writers(String owner, String name) {
+        if (peers.apply(owner) == null) throw new FakeTracker.Refusal(404, "unknown-peer");
+        if (!hasWriters(owner, name)) throw new FakeTracker.Refusal(404, "writers-not-found");
+        return new LinkedHashMap<>(writers.get(key(owner, name)));
+    }
+
+    /** Stores a list of writers, whatever its counter. */
+    public synchronized Map<String, Object> setWriters(String owner, String name, Map<String, Object> body) {
+        Map<String, Object> list = new LinkedHashMap<>(body);
+        list.putAll(Map.of("owner", owner, "ownerKey", peers.apply(owner).key, "name", name));
+        writers.put(key(owner, name), list);
+        return list;
+    }
+
+    synchronized boolean hasWriters(String owner, String name) {
+        return writers.containsKey(key(owner, name));
+    }
+
     synchronized Object get(HttpUrl url, List<String> path) {
         if (path.size() == 1) return FakeTracker.page(url, list(url));
         if (path.getLast().equals("sequence") && path.size() == 4)
             return sequence(artifacts.get(key(path.get(1), path.get(2))));
+        if (path.get(3).equals("writers")) return writers(path.get(1), path.get(2));
         Artifact artifact = existing(path.get(1), path.get(2));
         if (path.get(3).equals("tags")) {
             if (path.size() == 5) return view(artifact, existingTag(artifact, path.get(4)));
@@ -96,7 +123,7 @@ public final class FakeArtifacts {
         }
         Map<String, Object> version = artifact.versions.get(Long.parseLong(path.get(4)));
         if (version == null) throw new FakeTracker.Refusal(404, "version-not-found");
-        return view(version);
+        return view(version, url.queryParameter("except"));
     }
 
     @SuppressWarnings("unchecked")
@@ -180,12 +207,16 @@ public final class FakeArtifacts {
     }
 
     private Map<String, Object> view(Map<String, Object> version) {
+        return view(version, null);
+    }
+
+    private Map<String, Object> view(Map<String, Object> version, String except) {
         String index = ((String) version.get("tree")).substring("tree-".length());
         String body = (String) version.get("body");
         Map<String, Object> view = new LinkedHashMap<>(version);
         view.put(
                 "completeCopies",
-                completeCopies.applyAsInt(body.endsWith("-0") ? List.of(index) : List.of(index, body)));
+                completeCopies.applyAsInt(body.endsWith("-0") ? List.of(index) : List.of(index, body), except));
         return view;
     }
 

@@ -42,6 +42,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     public final FakePeople people = new FakePeople(this::peer);
     public final FakeArtifacts artifacts = new FakeArtifacts(this::peer, this::completeCopies);
     public final FakeAssignments assignments = new FakeAssignments(artifacts, people);
+    public final ScriptedRollouts rollouts = new ScriptedRollouts(artifacts);
     private final MockWebServer server = new MockWebServer();
     private final Map<String, FakePeer> peers = new TreeMap<>();
     private final Map<String, String> tokens = new LinkedHashMap<>();
@@ -256,12 +257,17 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
             case "GET contents" -> contents(request, path);
             case "POST announcements" -> announce(signedIn(request), body);
             case "GET artifacts" -> artifacts.get(request.getUrl(), path);
-            case "POST artifacts" -> artifacts.publish(own(request, path.get(1)), path.get(2), body);
-            case "PUT artifacts" -> artifacts.moveTag(own(request, path.get(1)), path, body);
+            case "POST artifacts" -> artifacts.publish(author(request, path), path.get(2), body);
+            case "PUT artifacts" ->
+                path.get(3).equals("writers")
+                        ? artifacts.setWriters(own(request, path.get(1)).name, path.get(2), body)
+                        : artifacts.moveTag(author(request, path), path, body);
             case "DELETE artifacts" -> artifacts.remove(own(request, path.get(1)), path, request.getUrl());
             case "PUT subscriptions" -> assignments.subscribe(signedIn(request).name, body);
             case "GET assignments" -> page(request.getUrl(), assignments.list());
             case "POST subscriber-reports" -> assignments.report(body);
+            case "GET rollouts" -> rollouts.get(request.getUrl(), path);
+            case "POST rollouts" -> rollouts.retry(path);
             case "GET messages" -> page(request.getUrl(), people.inbox(signedIn(request).name));
             case "POST messages" ->
                 last.equals("acknowledgements")
@@ -618,9 +624,9 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
                 "content", content, "chunks", chunkCount, "holders", found, "available", isAllHeld(content, chunks));
     }
 
-    private int completeCopies(List<String> contents) {
+    private int completeCopies(List<String> contents, String except) {
         return (int) peers.values().stream()
-                .filter(peer -> peer.online)
+                .filter(peer -> peer.online && !peer.name.equals(except))
                 .filter(peer ->
                         contents.stream().map(peer.holdings::get).allMatch(held -> held != null && held.isComplete()))
                 .count();
@@ -651,6 +657,11 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         FakePeer peer = peer(name);
         if (peer == null) throw new Refusal(404, "unknown-peer");
         return peer;
+    }
+
+    /** The owner of the artifact that the caller changes. Anybody may, once the artifact has a list of writers. */
+    private FakePeer author(RecordedRequest request, List<String> path) {
+        return artifacts.hasWriters(path.get(1), path.get(2)) ? known(path.get(1)) : own(request, path.get(1));
     }
 
     private FakePeer own(RecordedRequest request, String name) {

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.ResolvedVersion;
@@ -95,7 +96,8 @@ public final class ArtifactLookup {
         try {
             found = files.find();
         } catch (CommandFailure e) {
-            if (e.status() != ExitStatus.NOT_FOUND || named(reference.get()).isEmpty()) throw e;
+            if (e.status() != ExitStatus.NOT_FOUND) throw e;
+            if (named(reference.get()).isEmpty()) throw withSimilarArtifact(e, reference.get());
             return new Meaning.Artifact(reference.get());
         }
         List<String> others = found.isCached() || !argument.equals(found.name()) ? List.of() : named(reference.get());
@@ -106,6 +108,27 @@ public final class ArtifactLookup {
                             + String.join(" or ", others));
         }
         return new Meaning.File(found);
+    }
+
+    /** Suggests an artifact where no offered file has a similar name. */
+    private CommandFailure withSimilarArtifact(CommandFailure notFound, Reference reference) {
+        if (!ContentResolver.SEARCH_ADVICE.equals(notFound.whatToTry())) return notFound;
+        return finder().suggestArtifact(reference)
+                .map(advice -> new CommandFailure(
+                        notFound.status(), notFound.code(), notFound.getMessage(), notFound.why(), advice))
+                .orElse(notFound);
+    }
+
+    /** The owner that a reference names. Without one: this peer if it has such an artifact, else the only peer that has. */
+    public PeerName ownerOf(Reference reference) throws AgentException, IOException {
+        if (reference.owner() != null) return reference.owner();
+        List<PeerName> owners = invocation.member().read(_ -> finder().owners(reference.name()));
+        Optional<PeerName> self = invocation.member().name().filter(owners::contains);
+        return self.isPresent() ? self.get() : finder().onlyOwner(reference, owners);
+    }
+
+    private ArtifactFinder finder() {
+        return new ArtifactFinder(invocation.tracker().artifacts());
     }
 
     /** The artifacts with the name of a reference. Empty if the tracker cannot tell, as one without artifacts cannot. */
@@ -140,6 +163,12 @@ public final class ArtifactLookup {
                     .output()
                     .note("the tracker is unreachable; using "
                             + resolved.version().reference() + " as last seen");
+        }
+        if (resolved.halted() != null) {
+            invocation
+                    .output()
+                    .note("the rollout of v" + resolved.halted() + " is halted; using the previous version, "
+                            + resolved.version().reference());
         }
         return resolved.version();
     }

@@ -29,6 +29,9 @@ import java.util.Optional;
  * it is away, the table as last seen.
  */
 public final class ContentResolver {
+    /** The advice for a name that resembles no offered file's. */
+    static final String SEARCH_ADVICE = "fileswarm search WORD";
+
     private static final int MAX_NAMED = 10;
 
     /** Names that a mistyped one is compared with. */
@@ -159,7 +162,7 @@ public final class ContentResolver {
         return CommandFailure.notFound(
                 "file-not-found",
                 owner == null ? "nobody offers \"" + text + "\"" : owner + " does not offer \"" + text + "\"",
-                nearest == null ? "fileswarm search WORD" : "did you mean \"" + nearest + "\"?");
+                nearest == null ? SEARCH_ADVICE : "did you mean \"" + nearest + "\"?");
     }
 
     private static Found only(String text, Map<ContentId, String> candidates, boolean isCached) {

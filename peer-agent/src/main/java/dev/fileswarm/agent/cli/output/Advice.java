@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.text.ShellWord;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +15,6 @@ import java.util.regex.Pattern;
 public final class Advice {
     private static final Pattern COMMAND = Pattern.compile("(?<![\\w/])fileswarm (--as \\S+ )?(?=([a-z][a-z-]*))");
     private static final Set<String> WITHOUT_OPTIONS = Set.of("help", "completion");
-    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[A-Za-z0-9_./:,@%+=-]+");
     private static final Pattern SECRET = Pattern.compile("(#[^.,]*)[.][^,]*");
 
     private final Program fileswarm;
@@ -68,6 +68,6 @@ public final class Advice {
 
     /** For a shell. */
     public static String quoted(String word) {
-        return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return ShellWord.of(word);
     }
 }

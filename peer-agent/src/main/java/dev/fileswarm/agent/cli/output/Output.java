@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /**
  * Where a command prints. Answers go to stdout, everything else to stderr. With {@code --json}, stdout holds JSON lines and
@@ -116,6 +117,14 @@ public final class Output {
         if (!progress) return;
         if (text.isEmpty()) progressLine.erase();
         else progressLine.draw(_ -> text);
+    }
+
+    /** Draws the lines that {@code layout} returns for the available cells, which no line may exceed. */
+    public synchronized void progress(IntFunction<List<Style.Span>> layout) {
+        if (!progress) return;
+        progressLine.drawBlock(layout.apply(errScreen.columns() - 1).stream()
+                .map(line -> errScreen.paint(line.style(), line.text()))
+                .toList());
     }
 
     /** Draws a progress bar for work that is measured in bytes. */

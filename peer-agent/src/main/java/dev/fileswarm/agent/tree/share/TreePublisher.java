@@ -66,9 +66,10 @@ public final class TreePublisher {
 
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        PushTarget target = parseTarget(request.name());
+        PushTarget target = parseTarget(request.name()).withStrategy(request.strategy());
         ScanOptions options = scanOptions(request.exclude(), request.links()).withRehash(request.rehash());
         Path source = resolveSource(Path.of(request.path()));
+        artifacts.requireWritable(target);
         CopyFolder folder = trees.createFolder();
         boolean isAdded = false;
         try {
@@ -84,6 +85,7 @@ public final class TreePublisher {
             if (request.snapshot() && !isMoved) takeSnapshot(source, folder);
             Map<String, String> attributes = new HashMap<>(request.attributes());
             if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
+            folder.sync(); // now, because subscribers look for a source as soon as the tag moves
             ScanSummary summary = scan.summary();
             PublishedVersion published = artifacts.publish(
                     target,
@@ -102,6 +104,7 @@ public final class TreePublisher {
                     published.version(),
                     published.created(),
                     published.moved(),
+                    published.counter(),
                     scan.bytesRead(),
                     summary,
                     servedFrom.toString());

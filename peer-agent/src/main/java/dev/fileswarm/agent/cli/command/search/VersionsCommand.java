@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
         description = "List the versions of an artifact and their tags, newest first",
         footer = {
             "",
-            "COPIES is the number of online peers that hold the whole version.",
+            "BY is the owner or writer who pushed the version. COPIES is the number of online",
+            "peers that hold all of it.",
             "",
             "Examples:",
             "  fileswarm versions anna/model",
@@ -61,15 +62,18 @@ public final class VersionsCommand extends Command {
                         agent.trees().versions(reference, oneMore),
                         agent.trees().tags(reference)));
         List<ArtifactVersion> versions = listing.versions();
-        Table table = new Table(output(), "version", "VERSION", "TAGS", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE");
+        Table table = new Table(
+                        output(), "version", "VERSION", "TAGS", "BY", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE")
+                .optional("FILES", "BY");
         versions.stream().limit(limit).forEach(version -> {
             List<String> tags = listing.tagsOf(version);
             ArtifactRows.add(
                     table,
                     version,
-                    Map.of("tags", tags),
+                    Map.of("tags", tags, "pushedBy", version.pushedBy()),
                     "v" + version.number(),
-                    tags.isEmpty() ? "-" : String.join(",", tags));
+                    tags.isEmpty() ? "-" : String.join(",", tags),
+                    version.pushedBy());
         });
         table.print("no versions");
         boolean isCut = versions.size() > limit;

@@ -3,12 +3,18 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.rollout.Goal;
+import dev.fileswarm.agent.cli.command.rollout.RolloutId;
+import dev.fileswarm.agent.cli.command.rollout.RolloutWatch;
+import dev.fileswarm.agent.cli.command.rollout.StrategyOptions;
+import dev.fileswarm.agent.cli.command.rollout.WaitOptions;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.TreeRows;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
@@ -45,9 +51,14 @@ import picocli.CommandLine.Parameters;
             ".hg, .svn and the patterns in .fileswarmignore. If the folder is unchanged,",
             "only the tag moves. Every member can read every artifact.",
             "",
+            "With --wait, the status is 0 once the version is live on at least one subscriber",
+            "and on all that were online at the start. A failure or the timeout is status 1.",
+            "",
             "Examples:",
             "  fileswarm push ./checkpoint model -m 'epoch 12'",
             "  fileswarm push ./checkpoint model:beta",
+            "  fileswarm push ./checkpoint model --canary 1 --wait",
+            "  fileswarm push dist anna/site --wait-copies 2",
             "  fileswarm push build --exclude '*.o' --dry-run",
             "  fileswarm push ~/.cache/huggingface/hub/models--gpt2/snapshots/607a30d gpt2 --follow-links"
         })
@@ -58,7 +69,7 @@ public final class PushCommand extends Command {
     @Parameters(
             index = "1",
             arity = "0..1",
-            paramLabel = "NAME[:TAG]",
+            paramLabel = "[OWNER/]NAME[:TAG]",
             description = "The artifact (default: the base name of PATH) and the tag to move (default: latest).")
     @Nullable
     String name;
@@ -87,6 +98,12 @@ public final class PushCommand extends Command {
     boolean rehash;
 
     @Mixin
+    StrategyOptions strategy = new StrategyOptions();
+
+    @Mixin
+    WaitOptions waiting = new WaitOptions();
+
+    @Mixin
     LimitOptions limits = new LimitOptions();
 
     @Override
@@ -99,25 +116,38 @@ public final class PushCommand extends Command {
             throw CommandFailure.notFound("file-not-found", "no such file or folder: " + source, "check the path");
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
         ScanOptions options = TreePublisher.scanOptions(scan.exclude, links);
-        PushRequest request =
-                new PushRequest(source.toString(), target(source), message, scan.exclude, links, snapshot, rehash);
+        PushRequest request = new PushRequest(
+                        source.toString(), target(source), message, scan.exclude, links, snapshot, rehash)
+                .withStrategy(strategy.strategy());
+        Goal goal = waiting.goal();
         if (dryRun) return list(request, options);
         limits.requireSense();
         limits.requireNoAgent(home());
-        output().result(push(this, request, limits));
+        PushReport report = push(this, request, limits);
+        Map<String, Object> fields = PushLines.fields(request, report);
+        RolloutId rollout =
+                RolloutId.of(report.version(), PushTarget.parse(request.name()).tag(), report.counter());
+        if (!request.strategy().equals(Strategy.NONE)) {
+            if (!report.moved())
+                output().note(rollout.reference() + " is already v" + rollout.version()
+                        + "; no new rollout was started");
+            if (!goal.waits()) output().note("follow the rollout: " + rollout.watchCommand());
+        }
+        fields.putAll(RolloutWatch.await(invocation(), rollout, goal));
+        output().result(fields);
         return ExitStatus.OK;
     }
 
-    /** Pushes and reports; returns the fields of the JSON result. */
-    static Map<String, Object> push(Command command, PushRequest request, LimitOptions limits)
+    /** Pushes through an agent that keeps running, and reports to people. */
+    static PushReport push(Command command, PushRequest request, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
-
         Output output = command.output();
         PushReport report = BackgroundAgent.runningOrStarted(command.invocation(), limits)
                 .trees()
                 .push(request, new AgentReporter(output));
         output.progress("");
-        return PushLines.print(output, request, report);
+        PushLines.print(output, request, report);
+        return report;
     }
 
     private String target(Path source) {
@@ -145,7 +175,7 @@ public final class PushCommand extends Command {
                 "bad-reference",
                 cause.getMessage(),
                 null,
-                "give a name without owner or version number: fileswarm push PATH NAME[:TAG]");
+                "give a name without a version number: fileswarm push PATH [OWNER/]NAME[:TAG]");
     }
 
     private ExitStatus list(PushRequest request, ScanOptions options) throws IOException, InterruptedException {

@@ -27,14 +27,11 @@ final class PushLines {
 
     private PushLines() {}
 
-    /** Prints the report for people, and returns the fields of the JSON result. */
-    static Map<String, Object> print(Output output, PushRequest request, PushReport report) {
+    /** Prints the report for people. */
+    static void print(Output output, PushRequest request, PushReport report) {
         ArtifactVersion version = report.version();
         ScanSummary summary = report.summary();
         Reference.Tag tag = PushTarget.parse(request.name()).tag();
-        String suffix = tag.equals(Reference.Tag.LATEST) ? "" : ":" + tag;
-        String getCommand = "fileswarm get " + Advice.quoted(version.owner() + "/" + version.name() + suffix)
-                + (summary.hasOutsideLinks() ? " --outside-links" : "");
         printFindings(output, summary);
         if (!request.snapshot()) {
             output.note("served from " + report.servedFrom()
@@ -42,15 +39,20 @@ final class PushLines {
         }
         output.line((report.created() ? "pushed " : "unchanged ") + version.reference() + "  " + totals(summary) + " ("
                 + Sizes.of(report.bytesRead()) + " read)");
-        if (report.moved() && !(report.created() && suffix.isEmpty()))
+        if (report.moved() && !(report.created() && tag.equals(Reference.Tag.LATEST)))
             output.line("tagged " + version.reference() + " as " + tag);
         if (!report.created()
                 && !request.message().isEmpty()
                 && !request.message().equals(version.message())) {
             output.note("the message was not recorded, because " + version.reference() + " already exists");
         }
-        output.line("on other machines: " + getCommand); // not done(), which would add the options of this home
+        output.line("on other machines: " + getCommand(tag, report)); // not done(), which adds this home's options
+    }
 
+    /** The fields of the JSON result. */
+    static Map<String, Object> fields(PushRequest request, PushReport report) {
+        ArtifactVersion version = report.version();
+        Reference.Tag tag = PushTarget.parse(request.name()).tag();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("reference", version.reference());
         fields.put("owner", version.owner());
@@ -60,11 +62,17 @@ final class PushLines {
         fields.put("tag", tag.name());
         fields.put("moved", report.moved());
         fields.put("tree", version.tree());
-        fields.putAll(fields(summary));
+        fields.putAll(fields(report.summary()));
         fields.put("bytesRead", report.bytesRead());
         fields.put("servedFrom", report.servedFrom());
-        fields.put("getCommand", getCommand);
+        fields.put("getCommand", getCommand(tag, report));
         return fields;
+    }
+
+    private static String getCommand(Reference.Tag tag, PushReport report) {
+        Reference pushed = Reference.parse(report.version().reference()).withSelector(tag);
+        return "fileswarm get " + Advice.quoted(pushed.toString())
+                + (report.summary().hasOutsideLinks() ? " --outside-links" : "");
     }
 
     static Map<String, Object> fields(ScanSummary summary) {

@@ -65,8 +65,8 @@ public final class RmCommand extends Command {
         String removed =
                 FetchingAgent.lookUp(invocation(), agent -> agent.trees().remove(parsed.toString(), force));
         if (!tags.isEmpty()) {
-            output().note("also removed its tags: " + String.join(", ", tags) + "; to set one again: fileswarm tag REF "
-                    + tags.getFirst());
+            output().note("also removed its tags: " + String.join(", ", tags) + "; to set one again: fileswarm tag "
+                    + Advice.quoted(parsed.name().value()) + ":VERSION " + tags.getFirst());
         }
         output().done("removed " + removed + extent);
         output().result(Map.of("removed", removed));

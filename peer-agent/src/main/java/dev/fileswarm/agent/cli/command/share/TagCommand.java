@@ -3,16 +3,12 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.rollout.TagMoves;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.TagChange;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
@@ -20,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @CommandLine.Command(
         name = "tag",
-        description = "Point a tag at a version of one of your artifacts",
+        description = "Point a tag at a version of an artifact that you own or write",
         footer = {
             "",
             "Examples:",
@@ -29,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm tag model:v6 latest"
         })
 public final class TagCommand extends Command {
-    @Parameters(index = "0", paramLabel = "REF", description = "The version: NAME[:VERSION or :TAG].")
+    @Parameters(index = "0", paramLabel = "REF", description = "The version: [OWNER/]NAME[:VERSION or :TAG].")
     String reference = "";
 
     @Parameters(index = "1", paramLabel = "TAG", description = "The tag to create or move.")
@@ -40,18 +36,8 @@ public final class TagCommand extends Command {
         String source = ArtifactLookup.parse(reference).toString();
         TagChange change =
                 FetchingAgent.lookUp(invocation(), agent -> agent.trees().tag(source, tag));
-        ArtifactVersion version = change.version();
         output().done(describe(change));
-        if (Objects.equals(version.completeCopies(), 0)) {
-            output().warn("no online peer holds all of " + version.reference() + "; downloads will wait for one");
-        }
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("reference", version.reference());
-        fields.put("tag", tag);
-        fields.put("version", version.number());
-        fields.put("previous", change.previous());
-        fields.put("moved", change.moved());
-        output().result(fields);
+        output().result(TagMoves.report(output(), change, tag));
         return ExitStatus.OK;
     }
 

@@ -1,0 +1,64 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.Member;
+import dev.fileswarm.agent.tracker.TrackerException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Paces repeated reads from the tracker until a timeout, and outlasts the tracker's outages. Not thread-safe. */
+final class Poller {
+    private static final long MIN_INTERVAL_MILLIS = 100;
+    private static final long MAX_INTERVAL_MILLIS = 2_000;
+    private static final long MILLIS_PER_SUBSCRIBER = 2;
+
+    /** The interval grows with the wait, and delays the result by at most this fraction of it. */
+    private static final long ELAPSED_PER_INTERVAL = 50;
+
+    private final Invocation invocation;
+    private final Duration timeout;
+    private final long startNanos = System.nanoTime();
+    private boolean trackerDown;
+
+    Poller(Invocation invocation, Duration timeout) {
+        this.invocation = invocation;
+        this.timeout = timeout;
+    }
+
+    /** Returns empty if the tracker is unreachable or not ready. */
+    <T> Optional<T> read(Member.Call<T> call) throws IOException {
+        try {
+            T answer = invocation.member().read(call);
+            if (trackerDown) invocation.output().note("the tracker is back");
+            trackerDown = false;
+            return Optional.of(answer);
+        } catch (TrackerException e) {
+            if (!e.isPassing() || Thread.currentThread().isInterrupted()) throw e;
+            if (!trackerDown) invocation.output().note("the tracker is not answering; still waiting");
+            trackerDown = true;
+            return Optional.empty();
+        }
+    }
+
+    /** Sleeps until the next read is due. Returns false at once if the timeout has passed. */
+    boolean awaitNext(int subscribers) throws InterruptedException {
+        long remainingMillis = timeout.minus(elapsed()).toMillis();
+        if (remainingMillis <= 0) return false;
+        Thread.sleep(Math.min(remainingMillis, intervalMillis(elapsed(), subscribers)));
+        return true;
+    }
+
+    static long intervalMillis(Duration elapsed, int subscribers) {
+        long wanted = Math.max(elapsed.toMillis() / ELAPSED_PER_INTERVAL, subscribers * MILLIS_PER_SUBSCRIBER);
+        return Math.clamp(wanted, MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS);
+    }
+
+    Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    boolean isTrackerDown() {
+        return trackerDown;
+    }
+}

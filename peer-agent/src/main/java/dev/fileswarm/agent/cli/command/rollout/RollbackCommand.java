@@ -1,0 +1,48 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.RolloutRequest;
+import dev.fileswarm.agent.service.TagChange;
+import java.io.IOException;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Moves a tag back to its previous version. */
+@CommandLine.Command(
+        name = "rollback",
+        description = "Take the subscribers of a tag back to its previous version",
+        footer = {
+            "",
+            "The previous version is the one that was last released to all subscribers.",
+            "Machines that have kept it download nothing. A second rollback undoes the first.",
+            "",
+            "Examples:",
+            "  fileswarm rollback model --wait",
+            "  fileswarm rollback anna/model:stable"
+        })
+public final class RollbackCommand extends Command {
+    @Parameters(index = "0", paramLabel = "REF", description = "The tag: [OWNER/]NAME[:TAG].")
+    String name = "";
+
+    @Mixin
+    StrategyOptions strategy = new StrategyOptions();
+
+    @Mixin
+    WaitOptions waiting = new WaitOptions();
+
+    @Override
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        Reference reference = ArtifactLookup.parse(name);
+        Reference.Tag tag = TagMoves.tagOf(reference);
+        Goal goal = waiting.goal();
+        RolloutRequest request = new RolloutRequest(reference.toString(), tag.name(), strategy.strategy());
+        TagChange change = agent().trees().rollBack(request);
+        TagMoves.follow(invocation(), "rolling back to", change, tag, goal);
+        return ExitStatus.OK;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.access.Member;
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.model.Strategy;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactFinder;
+import dev.fileswarm.agent.service.RolloutRequest;
+import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Starts, shows and retries rollouts. */
+@CommandLine.Command(
+        name = "rollout",
+        description = "Roll a version out to subscribers, or show or retry a rollout",
+        footer = {
+            "",
+            "start moves a tag to an existing version, and supersedes the tag's running",
+            "rollout. retry makes failed subscribers try again, and resumes a halted rollout.",
+            "",
+            "Examples:",
+            "  fileswarm rollout start model:v7 --canary 10%% --wait",
+            "  fileswarm rollout start model:beta --tag stable --together",
+            "  fileswarm rollout status anna/model --watch",
+            "  fileswarm rollout retry model --wait"
+        })
+public final class RolloutCommand extends Command {
+    enum Action {
+        START,
+        STATUS,
+        RETRY;
+
+        /** The spelling in help, completion and errors. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Parameters(index = "0", paramLabel = "ACTION", description = "start, status or retry.")
+    Action action = Action.STATUS;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "REF",
+            description =
+                    "For start, the version: [OWNER/]NAME[:VERSION or :TAG]. Otherwise the tag: [OWNER/]NAME[:TAG].")
+    String name = "";
+
+    @Option(names = "--tag", paramLabel = "TAG", description = "With start: the tag to move (default: latest).")
+    @Nullable
+    String movedTag;
+
+    @Mixin
+    StrategyOptions strategy = new StrategyOptions();
+
+    @Mixin
+    WaitOptions waiting = new WaitOptions();
+
+    @Option(names = "--watch", description = "The same as --wait.")
+    boolean watch;
+
+    @Option(names = "--all", description = "With status: list every subscriber, also on a terminal.")
+    boolean all;
+
+    @Override
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        Reference reference = ArtifactLookup.parse(name);
+        waiting.live |= watch;
+        Goal goal = waiting.goal();
+        if (action != Action.START && (movedTag != null || !strategy.strategy().equals(Strategy.NONE))) {
+            throw CommandFailure.usage(
+                    "--tag, --canary and --together are only for rollout start",
+                    "leave them out, and name a tag as " + reference.name() + ":TAG");
+        }
+        if (all && (action != Action.STATUS || goal.waits()))
+            throw CommandFailure.usage("--all is only for rollout status without waiting", "leave it out");
+        switch (action) {
+            case START -> start(reference, goal);
+            case STATUS -> status(reference, goal);
+            case RETRY -> retry(reference, goal);
+        }
+        return ExitStatus.OK;
+    }
+
+    private void start(Reference version, Goal goal) throws IOException, AgentException, InterruptedException {
+        String tag = Objects.requireNonNullElse(movedTag, Reference.Tag.LATEST.name());
+        RolloutRequest request = new RolloutRequest(version.toString(), tag, strategy.strategy());
+        TagMoves.follow(
+                invocation(), "rolling out", agent().trees().startRollout(request), new Reference.Tag(tag), goal);
+    }
+
+    private void status(Reference reference, Goal goal) throws IOException, AgentException, InterruptedException {
+        Reference.Tag tag = TagMoves.tagOf(reference);
+        PeerName owner = new ArtifactLookup(invocation()).ownerOf(reference);
+        Rollout rollout = ask(reference, tracker -> tracker.rollouts().rollout(owner, reference.name(), tag));
+        if (goal.waits()) {
+            await(rollout, goal);
+            return;
+        }
+        Snapshot snapshot = new Snapshot(
+                rollout, ask(reference, tracker -> tracker.rollouts().subscribers(owner, reference.name(), tag)));
+        RolloutDisplay display = new RolloutDisplay(invocation());
+        display.print(snapshot, all);
+        if (snapshot.subscribers().isEmpty()) display.explainNoSubscribers(snapshot);
+        else if (output().isForPerson()) advise(snapshot);
+        printResult(rollout, Map.of("rollout", RolloutJson.of(snapshot)));
+    }
+
+    /** Adds what a terminal's table leaves out. */
+    private void advise(Snapshot snapshot) {
+        if (snapshot.rollout().failed()) {
+            CommandFailure failure = RolloutFailures.failed(snapshot);
+            if (failure.why() != null) output().line("why:   " + failure.why());
+            output().note(failure.whatToTry());
+        }
+        if (!all && snapshot.subscribers().size() > RolloutTable.SCREEN_ROWS)
+            output().note("--all lists every subscriber");
+    }
+
+    private void retry(Reference reference, Goal goal) throws IOException, AgentException, InterruptedException {
+        Reference.Tag tag = TagMoves.tagOf(reference);
+        PeerName self = member().requireName();
+        PeerName owner = Objects.requireNonNullElse(reference.owner(), self);
+        Rollout rollout = ask(
+                new Reference(owner, reference.name(), tag),
+                tracker -> tracker.rollouts().retry(owner, reference.name(), tag));
+        agent(); // serves the version, if this machine has it
+        output().done("retrying " + rollout.reference() + " v" + rollout.version());
+        if (!goal.waits()) output().note("follow it: " + RolloutFailures.watchCommand(rollout.reference()));
+        await(rollout, goal);
+    }
+
+    private void await(Rollout rollout, Goal goal) throws IOException, AgentException, InterruptedException {
+        printResult(rollout, RolloutWatch.await(invocation(), RolloutId.of(rollout), goal));
+    }
+
+    private void printResult(Rollout rollout, Map<String, Object> details) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("reference", rollout.owner() + "/" + rollout.name() + ":v" + rollout.version());
+        fields.put("tag", rollout.tag());
+        fields.put("version", rollout.version());
+        fields.putAll(details);
+        output().result(fields);
+    }
+
+    private <T> T ask(Reference reference, Member.Call<T> call) throws IOException, AgentException {
+        try {
+            return member().read(call);
+        } catch (TrackerProblemException e) {
+            throw new ArtifactFinder(invocation().tracker().artifacts()).explain(e, reference);
+        }
+    }
+}

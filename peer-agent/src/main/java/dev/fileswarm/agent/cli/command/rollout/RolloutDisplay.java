@@ -1,0 +1,100 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.tracker.Subscriber;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Shows a rollout: on a terminal as a table that is redrawn, elsewhere as a line for each change. Not thread-safe. */
+final class RolloutDisplay {
+    private final Output output;
+    private final boolean quiet;
+
+    /** What was last printed: a line of text, or the fields of a JSON line. */
+    private final Map<PeerName, Object> printed = new HashMap<>();
+
+    private @Nullable Object printedSummary;
+
+    RolloutDisplay(Invocation invocation) {
+        this.output = invocation.output();
+        this.quiet = invocation.options().quiet;
+    }
+
+    /** Shows the newest state of a rollout that is being followed. */
+    void update(Snapshot snapshot) {
+        if (output.isJson()) printJsonChanges(snapshot);
+        else if (output.isForPerson())
+            output.progress(cells -> RolloutTable.forTerminal(snapshot, RolloutTable.SCREEN_ROWS, cells));
+        else if (!quiet) printChanges(snapshot);
+    }
+
+    /** Replaces a terminal's redrawn table with one that stays. */
+    void finish(Snapshot snapshot) {
+        if (output.isForPerson()) print(snapshot, /* allRows= */ false);
+    }
+
+    /** Prints one state. A terminal gets one screen of subscribers unless {@code allRows} is set. */
+    void print(Snapshot snapshot, boolean allRows) {
+        if (output.isJson()) {
+            snapshot.byUrgency().forEach(subscriber -> output.event("subscriber", RolloutJson.of(subscriber)));
+        } else if (output.isForPerson()) {
+            int maxRows = allRows ? Integer.MAX_VALUE : RolloutTable.SCREEN_ROWS;
+            RolloutTable.forTerminal(snapshot, maxRows, output.columns() - 1).forEach(output::line);
+        } else {
+            RolloutTable.forPipe(snapshot).forEach(output::line);
+        }
+    }
+
+    /** Says how to subscribe. The command is for other machines, so it must not get this home's options as a note's would. */
+    void explainNoSubscribers(Snapshot snapshot) {
+        String problem = "nobody subscribes to " + snapshot.rollout().reference();
+        output.warn(output.isJson() ? problem + "; on each machine: " + snapshot.subscribeCommand() : problem);
+        output.line("to subscribe, on each machine: " + snapshot.subscribeCommand());
+    }
+
+    private void printJsonChanges(Snapshot snapshot) {
+        for (Subscriber subscriber : snapshot.subscribers()) {
+            Map<String, @Nullable Object> fields = RolloutJson.of(subscriber);
+            if (isNew(subscriber, fields)) output.event("subscriber", fields);
+        }
+        Map<String, @Nullable Object> summary = RolloutJson.of(snapshot);
+        if (!summary.equals(printedSummary)) output.event("rollout", summary);
+        printedSummary = summary;
+    }
+
+    private void printChanges(Snapshot snapshot) {
+        for (Subscriber subscriber : snapshot.subscribers()) {
+            String line = line(subscriber);
+            if (isNew(subscriber, line)) output.line(line);
+        }
+        String phase = snapshot.rollout().phase();
+        if (!phase.equals(printedSummary)) output.line(snapshot.headline());
+        printedSummary = phase;
+    }
+
+    private boolean isNew(Subscriber subscriber, Object shown) {
+        return !shown.equals(printed.put(subscriber.peer(), shown));
+    }
+
+    /** Progress counts in quarters, so that a log shows movement and stays short. */
+    private static String line(Subscriber subscriber) {
+        State state = State.of(subscriber);
+        Long done = subscriber.bytesDone();
+        Long total = subscriber.bytesTotal();
+        Long received = subscriber.bytesReceived();
+        StringBuilder line = new StringBuilder(subscriber.peer() + ": " + state);
+        if (state == State.DOWNLOADING && done != null && total != null && total > 0) {
+            long quarters = Math.clamp((long) (4.0 * done / total), 0, 3);
+            if (quarters > 0) line.append(", ").append(25 * quarters).append('%');
+        }
+        if (state == State.LIVE && received != null)
+            line.append(", ").append(Sizes.of(received)).append(" received");
+        String reason = RolloutTable.reason(subscriber);
+        if (!reason.isEmpty()) line.append(subscriber.canary() ? " " : ": ").append(reason);
+        return line.toString();
+    }
+}

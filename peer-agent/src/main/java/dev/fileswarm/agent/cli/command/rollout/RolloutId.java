@@ -1,0 +1,33 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.tracker.Rollout;
+
+/** One move of a tag to a version. A later move of the tag has a higher counter. */
+public record RolloutId(PeerName owner, ArtifactName name, Reference.Tag tag, long version, long counter) {
+    public static RolloutId of(ArtifactVersion version, Reference.Tag tag, long counter) {
+        return new RolloutId(
+                new PeerName(version.owner()), new ArtifactName(version.name()), tag, version.number(), counter);
+    }
+
+    static RolloutId of(Rollout rollout) {
+        return new RolloutId(
+                rollout.owner(),
+                rollout.name(),
+                new Reference.Tag(rollout.tag()),
+                rollout.version(),
+                rollout.counter());
+    }
+
+    /** The tag, with its artifact and owner. */
+    public Reference reference() {
+        return new Reference(owner, name, tag);
+    }
+
+    public String watchCommand() {
+        return RolloutFailures.watchCommand(reference());
+    }
+}

@@ -1,0 +1,107 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import dev.fileswarm.agent.cli.output.Style;
+import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.text.Printable;
+import dev.fileswarm.agent.text.TextWidth;
+import dev.fileswarm.agent.tracker.Subscriber;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Lays out a snapshot as totals and a table with one line for each subscriber, failures first. */
+final class RolloutTable {
+    /** With the totals and the titles, this fits a terminal of 24 lines. */
+    static final int SCREEN_ROWS = 15;
+
+    private static final String GAP = "  ";
+
+    private record Column(String title, Function<Subscriber, String> cell) {}
+
+    private static final List<Column> COLUMNS = List.of(
+            new Column("PEER", subscriber -> subscriber.peer().value()),
+            new Column("STATE", subscriber -> State.of(subscriber).toString()),
+            new Column("PROGRESS", RolloutTable::progress),
+            new Column("SPEED", RolloutTable::speed),
+            new Column("VERSION", subscriber -> subscriber.liveVersion() == null ? "" : "v" + subscriber.liveVersion()),
+            new Column("REASON", RolloutTable::reason));
+
+    private RolloutTable() {}
+
+    /** The lines for a terminal, each cut to {@code cells}. A column that is empty in every row is left out. */
+    static List<Style.Span> forTerminal(Snapshot snapshot, int maxRows, int cells) {
+        List<Subscriber> shown = snapshot.byUrgency().stream().limit(maxRows).toList();
+        List<Column> columns = COLUMNS.stream()
+                .filter(column ->
+                        shown.stream().anyMatch(row -> !column.cell().apply(row).isEmpty()))
+                .toList();
+        return lines(snapshot, shown, columns).stream()
+                .map(line -> line.style().of(TextWidth.truncate(line.text(), cells)))
+                .toList();
+    }
+
+    /** The lines for a program: all rows and columns, with a dash in each empty cell. */
+    static List<Style.Span> forPipe(Snapshot snapshot) {
+        List<Column> columns = COLUMNS.stream()
+                .map(column -> new Column(column.title(), column.cell().andThen(cell -> cell.isEmpty() ? "-" : cell)))
+                .toList();
+        return lines(snapshot, snapshot.byUrgency(), columns);
+    }
+
+    private static List<Style.Span> lines(Snapshot snapshot, List<Subscriber> shown, List<Column> columns) {
+        List<Style.Span> lines = new ArrayList<>();
+        lines.add(Style.STRONG.of(Printable.of(snapshot.headline())));
+        if (!snapshot.totals().isEmpty()) lines.add(Style.PLAIN.of(snapshot.totals()));
+        if (shown.isEmpty()) return lines;
+        List<Integer> widths =
+                columns.stream().map(column -> width(column, shown)).toList();
+        lines.add(Style.STRONG.of(row(columns.stream().map(Column::title).toList(), widths)));
+        for (Subscriber subscriber : shown) {
+            List<String> cells = columns.stream()
+                    .map(column -> column.cell().apply(subscriber))
+                    .toList();
+            lines.add(State.of(subscriber).style().of(row(cells, widths)));
+        }
+        int hidden = snapshot.subscribers().size() - shown.size();
+        if (hidden > 0) lines.add(Style.FAINT.of("and " + hidden + " more"));
+        return lines;
+    }
+
+    private static int width(Column column, List<Subscriber> rows) {
+        return Stream.concat(Stream.of(column.title()), rows.stream().map(column.cell()))
+                .mapToInt(TextWidth::of)
+                .max()
+                .orElse(0);
+    }
+
+    private static String row(List<String> cells, List<Integer> widths) {
+        StringBuilder line = new StringBuilder();
+        for (int i = 0; i < cells.size(); i++) {
+            line.append(cells.get(i))
+                    .repeat(" ", widths.get(i) - TextWidth.of(cells.get(i)))
+                    .append(GAP);
+        }
+        return line.toString().stripTrailing();
+    }
+
+    private static String progress(Subscriber subscriber) {
+        Long done = subscriber.bytesDone();
+        Long total = subscriber.bytesTotal();
+        if (State.of(subscriber) != State.DOWNLOADING || done == null || total == null || total <= 0) return "";
+        return Math.clamp((long) (100.0 * done / total), 0, 100) + "%";
+    }
+
+    private static String speed(Subscriber subscriber) {
+        Long bytesPerSecond = subscriber.bytesPerSecond();
+        return State.of(subscriber) != State.DOWNLOADING || bytesPerSecond == null
+                ? ""
+                : Count.rate((double) bytesPerSecond);
+    }
+
+    /** The subscriber's own words, sanitized to one line, after a mark if it is a canary. */
+    static String reason(Subscriber subscriber) {
+        String reason = subscriber.reason() == null ? "" : Printable.of(subscriber.reason());
+        return ((subscriber.canary() ? "(canary) " : "") + reason).strip();
+    }
+}

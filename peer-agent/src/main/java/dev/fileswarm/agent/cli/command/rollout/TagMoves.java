@@ -1,0 +1,60 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.agent.text.ShellWord;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What the commands that move a tag have in common. */
+public final class TagMoves {
+    private TagMoves() {}
+
+    /** The tag that a reference names. Fails for a version number, which has no rollout. */
+    static Reference.Tag tagOf(Reference reference) {
+        if (reference.selector() instanceof Reference.Tag tag) return tag;
+        throw CommandFailure.usage(
+                reference + " names a version, but a rollout belongs to a tag",
+                "name the tag, or none for latest: " + ShellWord.of(reference.withSelector(Reference.Tag.LATEST))
+                        + "; to roll this version out: fileswarm rollout start " + ShellWord.of(reference));
+    }
+
+    /** Warns if the version has no source, and returns the fields of the JSON result. */
+    public static Map<String, @Nullable Object> report(Output output, TagChange change, String tag) {
+        ArtifactVersion version = change.version();
+        if (Objects.equals(version.completeCopies(), 0))
+            output.warn("no online peer holds all of " + version.reference() + "; downloads will wait for one");
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("reference", version.reference());
+        fields.put("tag", tag);
+        fields.put("version", version.number());
+        fields.put("previous", change.previous());
+        fields.put("moved", change.moved());
+        return fields;
+    }
+
+    /** Reports a move, waits for the goal, and prints the result. */
+    static void follow(Invocation invocation, String verb, TagChange change, Reference.Tag tag, Goal goal)
+            throws IOException, AgentException, InterruptedException {
+        Output output = invocation.output();
+        RolloutId id = RolloutId.of(change.version(), tag, change.counter());
+        boolean replacesAnother = change.previous() != null && change.previous() != id.version();
+        output.done(
+                change.moved()
+                        ? verb + " " + id.reference() + " v" + id.version()
+                                + (replacesAnother ? " (was v" + change.previous() + ")" : "")
+                        : id.reference() + " is already v" + id.version() + "; no new rollout was started");
+        Map<String, @Nullable Object> fields = report(output, change, tag.name());
+        if (!goal.waits()) output.note("follow it: " + id.watchCommand());
+        fields.putAll(RolloutWatch.await(invocation, id, goal));
+        output.result(fields);
+    }
+}

@@ -1,0 +1,139 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.access.FetchingAgent;
+import dev.fileswarm.agent.cli.access.NamedPeer;
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.output.Table;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.Fingerprint;
+import dev.fileswarm.agent.cli.values.Names;
+import dev.fileswarm.agent.model.PeerKey;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactWriter;
+import dev.fileswarm.agent.service.WriterChange;
+import dev.fileswarm.agent.text.ShellWord;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Parameters;
+
+/** Lists, adds and removes the writers of an artifact. */
+@NullMarked
+@CommandLine.Command(
+        name = "writers",
+        description = "List, add or remove the peers that may push to an artifact",
+        footer = {
+            "",
+            "A writer pushes, tags and rolls out as OWNER/NAME under its own key, and so",
+            "decides what the subscribers run. Only the owner removes versions or tags.",
+            "",
+            "Examples:",
+            "  fileswarm writers model add ci",
+            "  fileswarm writers model remove ci",
+            "  fileswarm writers anna/model"
+        })
+public final class WritersCommand extends Command {
+    enum Action {
+        ADD,
+        REMOVE;
+
+        /** The spelling in help, completion and errors. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Parameters(index = "0", paramLabel = "REF", description = "The artifact: your NAME, or OWNER/NAME.")
+    String name = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "add or remove. Default: list them.")
+    @Nullable
+    Action action;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "PEER", description = "The peer to add or remove.")
+    @Nullable
+    String peer;
+
+    @Override
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        Reference given = ArtifactLookup.parse(name);
+        if (name.contains(":")) {
+            throw CommandFailure.usage(
+                    "writers belong to a whole artifact, not to a version or tag",
+                    "name it as " + ShellWord.of(given.withSelector(Reference.Tag.LATEST)));
+        }
+        if (action != null && peer == null) {
+            throw CommandFailure.usage(
+                    "no peer given", "fileswarm writers " + ShellWord.of(given) + " " + action + " PEER");
+        }
+        PeerName owner = given.owner() == null ? member().requireName() : given.owner();
+        Reference artifact = new Reference(owner, given.name(), Reference.Tag.LATEST);
+        if (peer == null) list(artifact);
+        else if (action == Action.ADD) add(owner, artifact, Names.parse(peer));
+        else remove(artifact, Names.parse(peer));
+        return ExitStatus.OK;
+    }
+
+    private void list(Reference artifact) throws IOException, AgentException, InterruptedException {
+        List<ArtifactWriter> writers =
+                FetchingAgent.lookUp(invocation(), agent -> agent.trees().writers(artifact.toString()));
+        Table table = new Table(output(), "writer", "WRITER", "FINGERPRINT", "STATE");
+        for (ArtifactWriter writer : writers)
+            table.add(fields(writer), writer.name(), fingerprint(writer), writer.removed() ? "removed" : "active");
+        table.print(artifact + " has no writers");
+        output().result(Map.of("artifact", artifact.toString(), "count", table.size()));
+    }
+
+    private void add(PeerName owner, Reference artifact, PeerName added)
+            throws IOException, AgentException, InterruptedException {
+        PeerName registered = NamedPeer.find(invocation(), added).name();
+        boolean isNew = member().read(tracker -> tracker.artifacts().sequence(owner, artifact.name()))
+                        .lastNumber()
+                == 0;
+        WriterChange change = FetchingAgent.lookUp(
+                invocation(), agent -> agent.trees().addWriter(artifact.toString(), registered.value()));
+        output().done(registered + (change.changed() ? " is now" : " is already") + " a writer of " + artifact
+                + ", with the key " + fingerprint(change.writer()));
+        if (isNew) output().note(artifact + " has no versions yet; the first push creates it");
+        output().line("on " + registered + ": fileswarm push PATH " + ShellWord.of(artifact));
+        printResult(artifact, change);
+    }
+
+    private void remove(Reference artifact, PeerName removed) throws IOException, AgentException, InterruptedException {
+        WriterChange change = FetchingAgent.lookUp(
+                invocation(), agent -> agent.trees().removeWriter(artifact.toString(), removed.value()));
+        output().done(change.writer().name() + " is no longer a writer of " + artifact
+                + "; the versions that it has pushed stay valid");
+        printResult(artifact, change);
+    }
+
+    private void printResult(Reference artifact, WriterChange change) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("artifact", artifact.toString());
+        fields.putAll(fields(change.writer()));
+        fields.put("changed", change.changed());
+        output().result(fields);
+    }
+
+    private static Map<String, Object> fields(ArtifactWriter writer) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", writer.name());
+        fields.put("fingerprint", fingerprint(writer));
+        fields.put("removed", writer.removed());
+        return fields;
+    }
+
+    private static String fingerprint(ArtifactWriter writer) {
+        return Fingerprint.of(PeerKey.parse(writer.key()));
+    }
+}

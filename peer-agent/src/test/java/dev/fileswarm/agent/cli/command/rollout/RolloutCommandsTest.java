@@ -1,0 +1,355 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.cli.AgentHomes;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
+import dev.fileswarm.agent.text.TextWidth;
+import dev.fileswarm.agent.tracker.ScriptedRollouts;
+import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
+import dev.fileswarm.agent.transfer.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The publisher's commands, with scripted subscribers. Each test has its own artifact with v1, and a changed folder. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(60)
+class RolloutCommandsTest {
+    private AgentHomes homes;
+    private ScriptedRollouts rollouts;
+    private CommandLineRunner anna;
+    private CommandLineRunner ben;
+    private int count;
+    private String name;
+    private Path folder;
+    private Path source;
+
+    @BeforeAll
+    void start(@TempDir Path shared) throws IOException {
+        homes = new AgentHomes(shared);
+        rollouts = homes.tracker().rollouts;
+        anna = homes.online("anna");
+        ben = homes.online("ben");
+    }
+
+    @AfterAll
+    void stop() throws InterruptedException {
+        homes.stop();
+    }
+
+    @BeforeEach
+    void pushFirstVersion(@TempDir Path own) throws IOException {
+        name = "model%02d".formatted(count++);
+        folder = own;
+        source = Files.createDirectory(own.resolve("source"));
+        rollouts.play(Step.of("released"));
+        Files.writeString(source.resolve("weights"), name + " 1");
+        ok(anna, "push SOURCE NAME --snapshot");
+        Files.writeString(source.resolve("weights"), name + " 2");
+    }
+
+    @Test
+    void a_pipe_gets_a_line_for_each_change_and_offline_subscribers_are_named() {
+        rollouts.play(
+                Step.of("canary", "canary1 downloading", "late offline", "web staged"),
+                Step.of("canary", "canary1 downloading", "late offline", "web staged"),
+                Step.of("released", "canary1 live", "late offline", "web staged"),
+                Step.of("released", "canary1 live", "late offline", "web live"));
+
+        Ran ran = ok(anna, "push SOURCE NAME --canary 1 --wait");
+
+        assertThat(ran.out().lines().skip(2))
+                .containsExactly(
+                        "canary1: downloading, 50% (canary)",
+                        "late: offline",
+                        "web: staged",
+                        "anna/NAME v2: canaries first, 0 of 3 live",
+                        "canary1: live (canary)",
+                        "anna/NAME v2: released, 1 of 3 live",
+                        "web: live",
+                        "anna/NAME v2 is live on 2 of 3 subscribers");
+        assertThat(ran.err()).contains("offline, and to be updated on their return: late");
+        assertThat(signed("latest")).isEqualTo(Map.of("canary", "1", "previous", "1"));
+    }
+
+    @Test
+    void json_has_the_same_changes_and_one_result_at_the_end() {
+        rollouts.play(Step.of("staging", "web downloading"), Step.of("released", "web live"));
+
+        assertThat(ok(anna, "push SOURCE NAME --together --wait --json")
+                        .out()
+                        .lines()
+                        .filter(line -> !line.contains("hashing")))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("\"subscriber\"", "\"downloading\"", "\"bytesDone\":60"),
+                        line -> assertThat(line).contains("\"rollout\"", "\"phase\":\"staging\""),
+                        line -> assertThat(line).contains("\"subscriber\"", "\"state\":\"live\""),
+                        line -> assertThat(line).contains("\"rollout\"", "\"status\":\"complete\""),
+                        line -> assertThat(line).contains("\"result\"", "\"created\":true", "\"live\":1"));
+    }
+
+    @Test
+    void require_all_waits_for_offline_subscribers_and_the_timeout_names_them() {
+        rollouts.play(Step.of("released", "late offline", "web live"));
+
+        Ran ran = fails("push SOURCE NAME --wait --require all --timeout 0.2s", "rollout-timeout");
+
+        assertThat(ran.err()).contains("offline: late", "fileswarm rollout status anna/NAME --watch");
+        ok(anna, "rollout status NAME --watch");
+    }
+
+    @Test
+    void a_subscriber_that_is_online_when_the_wait_begins_counts_even_if_the_rollout_began_without_it() {
+        Step joined = Step.of("released", "late waiting", "web live");
+        rollouts.play(joined, joined, Step.of("released", "late offline", "web live"));
+
+        fails("rollout status NAME --watch --timeout 0.3s", "rollout-timeout");
+    }
+
+    @Test
+    void without_subscribers_it_says_how_to_subscribe_and_waits_for_the_first() {
+        rollouts.play(Step.of("released"), Step.of("released", "late live"));
+
+        Ran ran = ok(anna, "push SOURCE NAME:stable --wait");
+
+        assertThat(ran.err()).contains("nobody subscribes to anna/NAME:stable");
+        assertThat(ran.out()).containsSubsequence("fileswarm subscribe anna/NAME:stable --into DIR", "late: live");
+        rollouts.play(Step.of("released"));
+        fails("push SOURCE NAME --wait --timeout 0", "rollout-timeout");
+    }
+
+    @Test
+    void a_failure_ends_the_wait_once_the_other_subscribers_have_finished() {
+        rollouts.play(
+                Step.of("released", "db failed disk full", "web downloading"),
+                Step.of("released", "db failed disk full", "web live"));
+
+        Ran ran = fails("push SOURCE NAME --wait", "rollout-failed");
+
+        assertThat(ran.out()).contains("\"peer\":\"web\",\"state\":\"live\"");
+        assertThat(ran.err()).contains("1 of 2 subscribers", "db: disk full", "fileswarm rollback anna/NAME");
+    }
+
+    @Test
+    void a_halt_ends_the_wait_at_once_and_get_gives_the_previous_version_until_a_retry() {
+        rollouts.play(Step.of("halted", "canary1 failed hook failed", "web staged"));
+        fails("push SOURCE NAME --canary 1 --wait", "rollout-halted");
+
+        Ran got = ok(ben, "get anna/NAME --into " + folder);
+
+        assertThat(got.err()).contains("the rollout of v2 is halted; using the previous version, anna/NAME:v1");
+        assertThat(folder.resolve(name).resolve("weights")).hasContent(name + " 1");
+
+        rollouts.play(Step.of("released", "canary1 live", "web live"));
+        assertThat(ok(anna, "rollout retry NAME --wait").out())
+                .startsWith("retrying anna/NAME v2")
+                .endsWith("is live on 2 subscribers\n");
+    }
+
+    @Test
+    void a_reason_cannot_move_the_cursor_or_pass_for_a_line_of_the_program() {
+        rollouts.play(
+                Step.of("released", "db failed \u001b[2J\u202ebad\nweb: live\n  try: rm -rf" + "\nline".repeat(50)));
+
+        Ran ran = run(anna, "push SOURCE NAME --wait");
+
+        assertThat(ran.out() + ran.err()).doesNotContain("\u001b", "\u202e", "\nweb: live", "\n  try: rm");
+        assertThat(ran.out()).contains("db: failed: [2Jbad web: live");
+        assertThat(ran.err().lines()).hasSizeLessThan(14);
+    }
+
+    @Test
+    void the_wait_outlasts_an_outage_of_the_tracker() {
+        List<Step> steps = new ArrayList<>(List.of(Step.of("released", "web downloading")));
+        IntStream.range(0, 5).forEach(_ -> steps.add(Step.OUTAGE)); // more than one call's tries
+        steps.add(Step.of("released", "web live"));
+        rollouts.play(steps.toArray(Step[]::new));
+
+        assertThat(ok(anna, "push SOURCE NAME --wait").err()).containsSubsequence("not answering", "is back");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rollback NAME, 'moved again, to v1'", "untag NAME latest, was removed"})
+    void the_wait_ends_when_the_tag_moves_again_or_is_removed(String command, String explanation) throws Exception {
+        rollouts.play(Step.of("released", "web waiting"));
+        Future<Ran> waiting = inBackground("push SOURCE NAME --wait --json");
+        Await.until(rollouts::isPlayed);
+
+        ok(anna, command);
+
+        assertThat(waiting.get().status()).isOne();
+        assertThat(waiting.get().err()).contains("rollout-superseded", explanation);
+    }
+
+    @Test
+    void wait_copies_does_not_count_the_publisher_which_serves_meanwhile() throws Exception {
+        ok(anna, "push SOURCE NAME");
+        Await.until(() -> ok(anna, "versions NAME --limit 1 --json").out().contains("\"completeCopies\":1"));
+        assertThat(fails("push SOURCE NAME --wait-copies 1 --timeout 0", "rollout-timeout")
+                        .err())
+                .contains("is on 0 of 1 other peer");
+        Future<Ran> waiting = inBackground("push SOURCE NAME --wait-copies 1");
+
+        ok(ben, "get anna/NAME --into " + folder);
+
+        assertThat(waiting.get().status()).isZero();
+        assertThat(waiting.get().out()).endsWith("anna/NAME:v2 is on 1 other peer\n");
+    }
+
+    @Test
+    void five_hundred_subscribers_fit_one_screen_with_the_failures_first() {
+        List<String> fleet = new ArrayList<>();
+        for (int i = 0; i < 496; i++) fleet.add("web-%03d %s".formatted(i, i < 400 ? "live" : "downloading"));
+        fleet.addAll(List.of("late offline", "x staged", "y waiting", "z failed " + "漢字 ".repeat(600)));
+        rollouts.play(new Step("released", fleet));
+        CommandLineRunner terminal = new CommandLineRunner(anna.home().getParent())
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .with("NO_COLOR", "1")
+                .onTerminal(80);
+
+        Ran ran = run(terminal, "rollout status NAME --watch --timeout 0");
+
+        assertThat(ran.out().lines())
+                .hasSize(19)
+                .allMatch(line -> TextWidth.of(line) < 80)
+                .startsWith(
+                        "anna/NAME v1: released, 400 of 500 live",
+                        "1 failed, 96 downloading, 1 waiting, 1 offline, 1 staged",
+                        "PEER     STATE        PROGRESS  SPEED       VERSION  REASON")
+                .contains("web-400  downloading  60%       112.0 MB/s  v1")
+                .endsWith("and 485 more");
+        assertThat(ran.out().lines().skip(3).findFirst().orElseThrow()).matches("z +failed +漢字.*…");
+        assertThat(ran.err()).containsSubsequence("and 485 more", "\u001b[18A", "\r\u001b[J");
+        assertThat(ok(terminal, "rollout status NAME --all").out()).contains("web-000");
+        assertThat(ok(ben, "rollout status NAME").out().lines()).hasSize(503);
+    }
+
+    @Test
+    void start_promotes_a_version_and_rollback_takes_it_back() {
+        ok(anna, "tag NAME stable");
+        ok(anna, "push SOURCE NAME:beta");
+        rollouts.play(Step.of("released", "web live"));
+
+        assertThat(ok(anna, "rollout start NAME:beta --tag stable --canary 5% --together --wait")
+                        .out())
+                .startsWith("rolling out anna/NAME:stable v2 (was v1)");
+        assertThat(signed("stable")).isEqualTo(Map.of("canary", "5%", "together", "true", "previous", "1"));
+        assertThat(ok(anna, "rollout start NAME:v2 --tag stable").out()).contains("already v2");
+
+        assertThat(ok(anna, "rollback NAME:stable --wait").out())
+                .startsWith("rolling back to anna/NAME:stable v1 (was v2)")
+                .endsWith("anna/NAME:stable v1 is live on 1 subscriber\n");
+    }
+
+    @Test
+    void a_writer_pushes_a_version_that_the_owner_downloads_from_it() {
+        assertThat(run(ben, "push SOURCE anna/NAME").status()).isEqualTo(4);
+        assertThat(ok(anna, "writers NAME add ben").out()).contains("on ben: fileswarm push PATH anna/NAME");
+
+        assertThat(ok(ben, "push SOURCE anna/NAME").out()).startsWith("pushed anna/NAME:v2");
+
+        ok(anna, "get anna/NAME --into " + folder);
+        assertThat(folder.resolve(name).resolve("weights")).hasContent(name + " 2");
+        assertThat(ok(anna, "versions NAME").out())
+                .containsPattern("v2 +latest +ben ")
+                .containsPattern("v1 +- +anna ");
+        assertThat(ok(ben, "writers anna/NAME").out()).containsPattern("ben .* active");
+
+        ok(anna, "writers NAME remove ben");
+        assertThat(run(ben, "rollback anna/NAME").status()).isEqualTo(4);
+        assertThat(ok(anna, "writers NAME").out()).containsPattern("ben .* removed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "push SOURCE NAME --canary 0                | 2 | --canary 10%",
+                "push SOURCE NAME --canary 101%             | 2 | 1% to 100%",
+                "push SOURCE NAME --wait-copies 0           | 2 | use 1 or more",
+                "push SOURCE NAME --timeout 5m              | 2 | add --wait",
+                "push SOURCE NAME --require all             | 2 | add --wait",
+                "push SOURCE NAME --wait --timeout soon     | 2 | invalid duration",
+                "push SOURCE nobody/NAME                    | 3 | fileswarm who",
+                "rollout status NAME --canary 1             | 2 | only for rollout start",
+                "rollout status NAME:v1                     | 2 | fileswarm rollout start NAME:v1",
+                "rollout status NAME:lates                  | 3 | did you mean anna/NAME?",
+                "rollout start NAME:v9                      | 3 | fileswarm versions anna/NAME",
+                "rollout start NAME --tag v2                | 2 | invalid tag",
+                "rollout retry xNAME                        | 3 | did you mean anna/NAME?",
+                "rollback NAME                              | 1 | fileswarm rollout start anna/NAME:VERSION",
+                "writers NAME add                           | 2 | fileswarm writers NAME add PEER",
+                "writers NAME add benn                      | 3 | did you mean ben?",
+                "writers NAME:beta                          | 2 | whole artifact",
+                "get xNAME                                  | 3 | did you mean anna/NAME?",
+                "get ben/NAME:v1                            | 3 | did you mean anna/NAME:v1?",
+                "ls NAME:other                              | 3 | fileswarm versions NAME",
+                "versions xNAME                             | 3 | did you mean anna/NAME?",
+                "rm NAME:v1                                 | 1 | fileswarm tag anna/NAME:VERSION TAG"
+            })
+    void a_mistake_gets_advice_with_the_real_name_and_changes_nothing(String command, int status, String advice) {
+        Ran ran = anna.run(arguments(command));
+
+        assertThat(ran.status()).as(ran.err()).isEqualTo(status);
+        assertThat(ran.err()).contains(advice.replace("NAME", name));
+        assertThat(homes.tracker()
+                        .artifacts
+                        .lastMove("anna", name, "latest")
+                        .version()
+                        .number())
+                .isOne();
+    }
+
+    private Map<String, String> signed(String tag) {
+        return homes.tracker().artifacts.lastMove("anna", name, tag).attributes();
+    }
+
+    private Future<Ran> inBackground(String command) {
+        FutureTask<Ran> task = new FutureTask<>(() -> run(anna, command));
+        Thread.startVirtualThread(task);
+        return task;
+    }
+
+    private Ran ok(CommandLineRunner home, String command) {
+        Ran ran = run(home, command);
+        assertThat(ran.status()).as(command + ": " + ran.err()).isZero();
+        return ran;
+    }
+
+    private Ran fails(String command, String code) {
+        Ran ran = run(anna, command + " --json");
+        assertThat(ran.status()).as(command + ": " + ran.err()).isOne();
+        assertThat(ran.err()).contains("\"code\":\"" + code + "\"");
+        assertThat(ran.out()).doesNotContain("\"result\"");
+        return ran;
+    }
+
+    /** In both the command and its output, NAME stands for this test's artifact. */
+    private Ran run(CommandLineRunner home, String command) {
+        Ran ran = home.run(arguments(command));
+        return new Ran(ran.status(), ran.out().replace(name, "NAME"), ran.err().replace(name, "NAME"));
+    }
+
+    private String[] arguments(String command) {
+        return command.replace("NAME", name)
+                .replace("SOURCE", source.toString())
+                .split(" ");
+    }
+}

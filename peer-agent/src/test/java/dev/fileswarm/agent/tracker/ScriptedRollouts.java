@@ -1,0 +1,100 @@
+package dev.fileswarm.agent.tracker;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import okhttp3.HttpUrl;
+
+/** The routes of {@link FakeTracker} that read and retry rollouts. Each read of a rollout plays the next step of a script. */
+public final class ScriptedRollouts {
+    private static final List<String> STATES = List.of("offline", "waiting", "downloading", "staged", "live", "failed");
+
+    private final FakeArtifacts artifacts;
+    private final Deque<Step> script = new ArrayDeque<>();
+    private Step step = Step.of("released");
+    private int attempt;
+
+    /**
+     * One state of a rollout.
+     *
+     * @param subscribers each is {@code NAME STATE [REASON]}. Names that start with "canary" are canaries, and those that start
+     *     with "late" were offline at the start.
+     */
+    public record Step(String phase, List<String> subscribers) {
+        /** The tracker answers 503. */
+        public static final Step OUTAGE = of("outage");
+
+        public static Step of(String phase, String... subscribers) {
+            return new Step(phase, List.of(subscribers));
+        }
+    }
+
+    ScriptedRollouts(FakeArtifacts artifacts) {
+        this.artifacts = artifacts;
+    }
+
+    /** Replaces the script. Its last step lasts. */
+    public synchronized void play(Step... steps) {
+        script.clear();
+        script.addAll(List.of(steps));
+    }
+
+    public synchronized boolean isPlayed() {
+        return script.isEmpty();
+    }
+
+    synchronized Object get(HttpUrl url, List<String> path) {
+        if (path.getLast().equals("subscribers")) return FakeTracker.page(url, List.copyOf(subscribers()));
+        if (!script.isEmpty()) step = script.removeFirst();
+        if (step.equals(Step.OUTAGE)) throw new FakeTracker.Refusal(503, "store-unavailable");
+        return rollout(path);
+    }
+
+    synchronized Object retry(List<String> path) {
+        attempt++;
+        return rollout(path);
+    }
+
+    private Map<String, Object> rollout(List<String> path) {
+        SignedTag move = artifacts.lastMove(path.get(1), path.get(2), path.get(3));
+        List<Map<String, Object>> subscribers = subscribers();
+        Map<String, Long> counts = new HashMap<>();
+        STATES.forEach(state -> counts.put(state, in(subscribers, state).count()));
+        boolean isPending = subscribers.stream()
+                .anyMatch(row ->
+                        row.get("required").equals(true) && !row.get("state").equals("live"));
+        boolean isComplete = step.phase().equals("released") && counts.get("live") > 0 && !isPending;
+        Map<String, Object> rollout = new LinkedHashMap<>();
+        rollout.putAll(Map.of("owner", path.get(1), "name", path.get(2), "tag", path.get(3)));
+        rollout.putAll(
+                Map.of("counter", move.counter(), "version", move.version().number(), "attempt", attempt));
+        rollout.putAll(Map.of("phase", step.phase(), "subscribers", subscribers.size(), "counts", counts));
+        move.previous().ifPresent(previous -> rollout.put("previous", previous.number()));
+        rollout.put("status", counts.get("failed") > 0 ? "failed" : isComplete ? "complete" : "running");
+        return rollout;
+    }
+
+    private static Stream<Map<String, Object>> in(List<Map<String, Object>> subscribers, String state) {
+        return subscribers.stream().filter(row -> row.get("state").equals(state));
+    }
+
+    private List<Map<String, Object>> subscribers() {
+        return step.subscribers().stream().map(ScriptedRollouts::subscriber).toList();
+    }
+
+    private static Map<String, Object> subscriber(String text) {
+        String[] words = text.split(" ", 3);
+        Map<String, Object> row = new HashMap<>(Map.of("peer", words[0], "state", words[1]));
+        row.put("online", !words[1].equals("offline"));
+        row.put("required", !words[0].startsWith("late"));
+        row.put("canary", words[0].startsWith("canary"));
+        if (words[1].equals("downloading"))
+            row.putAll(Map.of("bytesDone", 60, "bytesTotal", 100, "bytesPerSecond", 112_000_000, "liveVersion", 1));
+        if (words.length > 2) row.put("reason", words[2]);
+        return row;
+    }
+}
