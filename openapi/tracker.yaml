@@ -6752,8 +6752,7 @@ paths:
         \ until it is null."
       operationId: listRollouts
       parameters:
-      - example: ann
-        in: query
+      - in: query
         name: owner
         required: false
         schema:
@@ -6764,7 +6763,6 @@ paths:
             pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - description: An artifact's whole name. Case matters.
-        example: hello
         in: query
         name: name
         required: false
@@ -7841,8 +7839,7 @@ paths:
             type: string
             pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
-      - example: ann
-        in: query
+      - in: query
         name: owner
         required: false
         schema:
@@ -7854,7 +7851,6 @@ paths:
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - description: An artifact's name. Subscriptions to all of an owner's artifacts
           match too.
-        example: hello
         in: query
         name: name
         required: false

@@ -257,6 +257,7 @@ class HostileRequestsTest {
                 "getVersion",
                 "listTags",
                 "getTag"));
+        open.addAll(Set.of("listSubscriptions", "listRollouts", "getRollout", "listRolloutSubscribers"));
         assertThat(AccessTest.answeredToStrangers(api())).isEqualTo(open);
     }
 

@@ -27,8 +27,6 @@ final class Examples {
             "removeTag",
             "getWriters",
             "setWriters",
-            "listSubscriptions",
-            "listRollouts",
             "getRollout",
             "listRolloutSubscribers",
             "retryRollout");
@@ -187,7 +185,7 @@ final class Examples {
     private static String name(String operationId) {
         return switch (operationId) {
             // Swagger UI fills in every example, and a leftover name would filter out what the other parameters select.
-            case "withdrawOffer", "listOffers", "listArtifacts" -> null;
+            case "withdrawOffer", "listOffers", "listArtifacts", "listSubscriptions", "listRollouts" -> null;
             case "getPeer", "heartbeat", "deregisterPeer" -> "ben";
             default -> NAME;
         };

@@ -96,6 +96,7 @@ final class BodyMaker {
             case "name", "to", "owner", "from" -> random.nextInt(6) == 0 ? "File 1.iso" : world.name();
             case "content" -> world.content();
             case "after" -> world.cursor();
+            case "state" -> HostileValues.pick(List.of("waiting", "staged", "live", "failed"), random);
             case "sha1" -> "a1".repeat(20);
             case "map" -> "gA";
             // The tracker dials a well-formed host. AddressesTest gives it hosts that the test itself listens on.

@@ -156,7 +156,7 @@ final class RequestMaker {
     /** Most paths of artifacts name one that exists and that the caller owns. */
     private String segment(ContractCheck.Operation operation, JsonNode parameter, int caller) {
         String name = parameter.path("name").asString();
-        if (!operation.path().contains("/artifacts/") || random.nextInt(6) == 0)
+        if (!operation.path().contains("/{owner}/{name}") || random.nextInt(6) == 0)
             return fitting(parameter.path("schema"), name);
         return switch (name) {
             case "owner" -> caller < 0 ? world.name() : world.peer(caller).name();

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.campaign;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import java.io.IOException;
@@ -111,6 +112,8 @@ final class World {
         TestVersion.of(peer, ARTIFACT, 1).publish().is(201);
         // So that the first has no tag, and can be removed.
         TestVersion.of(peer, ARTIFACT, 2).publish().is(201);
+        // So that rollouts have subscribers.
+        TestRollout.subscribe(peer, peer.name() + "/*:latest").is(204);
         // So that there are blocks to lift.
         TestPeer first = firstPeer();
         if (first != null) peer.api().put("/api/v1/blocks/" + first.name());

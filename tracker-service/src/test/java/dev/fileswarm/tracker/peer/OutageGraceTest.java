@@ -34,6 +34,28 @@ class OutageGraceTest {
     }
 
     @Test
+    void a_peer_that_was_not_seen_since_the_start_is_excused_for_one_lease() {
+        Instant before = START.minusSeconds(60);
+        for (int second = 0; second <= 30; second += 10) grace.storeResponded(START.plusSeconds(second));
+
+        assertThat(grace.excuses(before, START.plusSeconds(29))).isTrue();
+        assertThat(grace.excuses(START.plusSeconds(1), START.plusSeconds(29)))
+                .as("signed out since")
+                .isFalse();
+        assertThat(grace.excuses(before, START.plusSeconds(30))).isFalse();
+    }
+
+    @Test
+    void a_peer_is_excused_after_an_outage_even_before_the_sweeper_has_noticed_its_end() {
+        grace.storeResponded(START);
+        Instant back = START.plusSeconds(100);
+
+        assertThat(grace.excuses(START.plusSeconds(1), back)).isTrue();
+        grace.storeResponded(back);
+        assertThat(grace.excuses(START.plusSeconds(1), back.plusSeconds(5))).isTrue();
+    }
+
+    @Test
     void a_second_outage_restarts_the_period() {
         grace.storeResponded(START);
         grace.storeResponded(START.plusSeconds(20));

@@ -34,6 +34,8 @@ class QueriesOnGivenStoreTest extends QueriesTest {
             "find feedWriters: filter {}",
             "find artifacts: filter {}",
             "find versions: filter {}",
+            "find subscriptions: filter {}",
+            "find subscriberReports: filter {}",
             "find blocks: filter {}",
             "find messages: filter {}",
             "find offers: filter {}");

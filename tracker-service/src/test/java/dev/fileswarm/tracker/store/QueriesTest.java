@@ -10,6 +10,7 @@ import com.mongodb.client.MongoDatabase;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import java.time.Duration;
@@ -88,6 +89,7 @@ class QueriesTest {
             share(peer, content);
             publish(peer);
         }
+        rollOut(ann, List.of(ann, ben, cid));
         talk(ann, ben);
         read(ann, content);
         read(operator, content);
@@ -147,6 +149,23 @@ class QueriesTest {
         peer.api().delete(removed.path()).is(204);
     }
 
+    private static void rollOut(TestPeer owner, List<TestPeer> subscribers) {
+        for (TestPeer peer : subscribers)
+            TestRollout.subscribe(peer, "ann/site:latest", "ben/*:stable").is(204);
+        TestRollout.start(subscribers.getLast(), "site", 1, Map.of());
+        TestRollout rollout = TestRollout.start(owner, "site", 1, Map.of("together", "true"));
+        for (TestPeer peer : subscribers) {
+            rollout.report(peer, "downloading");
+            TestRollout.send(
+                            peer.api(),
+                            List.of(rollout.item("live", "owner", "ben", "name", "big model", "tag", "stable")))
+                    .is(204);
+            peer.api().get("/api/v1/assignments").is(200);
+        }
+        rollout.retry(owner.api()).is(200);
+        TestRollout.subscribe(owner, "ann/site:latest").is(204);
+    }
+
     private static void talk(TestPeer one, TestPeer other) {
         one.api()
                 .post("/api/v1/messages", body("id", "m1", "to", other.name(), "text", "hello"))
@@ -202,6 +221,13 @@ class QueriesTest {
                 "/api/v1/artifacts?limit=1&name=big%20model",
                 "/api/v1/artifacts?limit=1&owner=ann",
                 "/api/v1/artifacts/ann/big%20model/versions?limit=1",
+                "/api/v1/subscriptions?limit=1",
+                "/api/v1/subscriptions?limit=1&owner=ann",
+                "/api/v1/subscriptions?limit=1&peer=ben",
+                "/api/v1/rollouts?limit=1",
+                "/api/v1/rollouts?limit=1&owner=ann",
+                "/api/v1/rollouts?limit=1&name=site",
+                "/api/v1/rollouts/ann/site/latest/subscribers?limit=1",
                 "/api/v1/contents?limit=1",
                 "/api/v1/contents?limit=1&prefix=" + content.substring(0, 8))) {
             String next = api.get(list).is(200).text("next");

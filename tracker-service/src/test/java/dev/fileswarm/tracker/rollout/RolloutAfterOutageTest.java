@@ -1,0 +1,37 @@
+package dev.fileswarm.tracker.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestRollout;
+import dev.fileswarm.tracker.TestTracker;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A jump of the tracker's clock stands for an outage in which every lease expired. */
+class RolloutAfterOutageTest {
+    @Test
+    void the_first_subscriber_to_return_does_not_pass_a_gate_alone() {
+        try (TestTracker tracker = TestTracker.borrow()) {
+            TestPeer first = TestPeer.registered(tracker.api(), "first");
+            TestPeer second = TestPeer.registered(tracker.api(), "second");
+            for (TestPeer peer : List.of(first, second))
+                TestRollout.subscribe(peer, "ann/model:latest").is(204);
+            TestRollout rollout = TestRollout.start(
+                    TestPeer.registered(tracker.api(), "ann"), "model", 1, Map.of("together", "true"));
+
+            tracker.clock().advance(Duration.ofMinutes(1));
+            first.signIn(42_000, 42_001).is(201);
+            rollout.report(first, "staged");
+
+            assertThat(RolloutFixture.show(rollout.read().json(), "counts/offline", "phase"))
+                    .isEqualTo("1 staging");
+
+            second.signIn(42_000, 42_001).is(201);
+            rollout.report(second, "staged");
+            assertThat(rollout.read().text("phase")).isEqualTo("released");
+        }
+    }
+}
