@@ -28,17 +28,19 @@ final class Arrival {
     private void register(Player player, Connection connection) {
         long start = System.nanoTime();
         try {
-            String ask = "{\"purpose\":\"register\",\"name\":\"" + player.name + "\"}";
-            require(connection.exchange(Requests.post("/api/v1/challenges", null, ask)), connection);
-            String challenge = connection.body();
-            String body =
-                    player.registration(Requests.field(challenge, "nonce"), Requests.field(challenge, "trackerId"));
-            require(connection.exchange(Requests.post("/api/v1/peers", null, body)), connection);
-            player.signedIn(Requests.field(connection.body(), "token"));
+            enroll(player, connection);
             results.done(Operation.REGISTER, System.nanoTime() - start);
         } catch (IOException | GeneralSecurityException e) {
             results.failed(Operation.REGISTER, e.getMessage());
         }
+    }
+
+    /** Registers a player, which is then signed in. */
+    static void enroll(Player player, Connection connection) throws IOException, GeneralSecurityException {
+        String ask = "{\"purpose\":\"register\",\"name\":\"" + player.name + "\"}";
+        String challenge = connection.call(Requests.post("/api/v1/challenges", null, ask));
+        String body = player.registration(Requests.field(challenge, "nonce"), Requests.field(challenge, "trackerId"));
+        player.signedIn(Requests.field(connection.call(Requests.post("/api/v1/peers", null, body)), "token"));
     }
 
     /** The contents from one number up to another come into being: each is held by ten and offered by one of them. */
@@ -106,9 +108,5 @@ final class Arrival {
         for (int from = 0; from < all.size(); from += size)
             parts.add(all.subList(from, Math.min(all.size(), from + size)));
         return parts;
-    }
-
-    private static void require(int status, Connection connection) throws IOException {
-        if (status / 100 != 2) throw new IOException(status + " " + connection.body());
     }
 }

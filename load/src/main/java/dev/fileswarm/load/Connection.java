@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /** One HTTP/1.1 connection, for one thread at a time: just what these servers answer with, and cheap. */
 final class Connection implements AutoCloseable {
@@ -48,6 +49,28 @@ final class Connection implements AutoCloseable {
         int status = readHead();
         if (status != 200) throw new IOException("the stream was answered " + status);
         return in;
+    }
+
+    /** Like {@link #exchange}, and returns the body. A status other than 2xx is a failure. */
+    String call(byte[] request) throws IOException {
+        int status = exchange(request);
+        if (status / 100 != 2) throw new IOException(status + " " + body());
+        return body();
+    }
+
+    /** Passes on each line of the chunked answer that {@link #stream} began. Its end is a failure. */
+    void readLines(Consumer<String> lines) throws IOException {
+        String rest = "";
+        for (int size = chunkSize(); size > 0; size = chunkSize()) {
+            bodyLength = 0;
+            read(size);
+            readLine();
+            String text = rest + body();
+            int end = text.lastIndexOf('\n') + 1;
+            text.substring(0, end).lines().forEach(lines);
+            rest = text.substring(end);
+        }
+        throw new EOFException("the stream ended");
     }
 
     String body() {

@@ -2,7 +2,7 @@ package dev.fileswarm.load;
 
 import java.util.Arrays;
 
-/** The program's entry: a controller, one of its workers, or who tidies up behind them. */
+/** The program's entry: a controller, one of its workers, the rollout scenario, or who tidies up behind them. */
 public final class LoadMain {
     private LoadMain() {}
 
@@ -12,6 +12,13 @@ public final class LoadMain {
         switch (what) {
             case "worker" -> Worker.main(Arrays.copyOfRange(arguments, 1, arguments.length));
             case "drop" -> StoreDatabase.drop(arguments[1], arguments[2]);
+            case "rollout" ->
+                new RolloutScenario(
+                                Target.of(arguments[1]),
+                                Integer.parseInt(arguments[2]),
+                                Integer.parseInt(arguments[3]),
+                                System.out)
+                        .run();
             default -> new Controller(Plan.of(arguments)).run();
         }
     }

@@ -4,11 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.Signature;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** One peer that is played: its name, key and token, and what it says it holds. */
 final class Player {
@@ -24,6 +26,7 @@ final class Player {
     private final AtomicLong sequence = new AtomicLong();
     private final long epoch = System.currentTimeMillis();
     private volatile String token;
+    private volatile PrivateKey privateKey;
     private int[] contents = new int[0];
     private int next;
 
@@ -75,6 +78,15 @@ final class Player {
         return body.append("]}").toString();
     }
 
+    /** The body of a request that announces all chunks of these contents. */
+    String completion(String... ids) {
+        String complete = Arrays.stream(ids)
+                .map("{\"content\":\"%s\",\"complete\":true}"::formatted)
+                .collect(Collectors.joining(","));
+        return "{\"epoch\":%d,\"sequence\":%d,\"announcements\":[%s]}"
+                .formatted(epoch, sequence.incrementAndGet(), complete);
+    }
+
     synchronized int someContent() {
         return contents[ThreadLocalRandom.current().nextInt(contents.length)];
     }
@@ -85,13 +97,19 @@ final class Player {
         byte[] encoded = pair.getPublic().getEncoded();
         String key =
                 BASE64URL.encodeToString(Arrays.copyOfRange(encoded, encoded.length - RAW_KEY_BYTES, encoded.length));
-        Signature signing = Signature.getInstance("Ed25519");
-        signing.initSign(pair.getPrivate());
+        privateKey = pair.getPrivate();
         String statement = String.join("\n", "fileswarm/1 register", trackerId, name, nonce, "" + TCP_PORT, "0");
-        signing.update(statement.getBytes(StandardCharsets.UTF_8));
-        String signature = BASE64URL.encodeToString(signing.sign());
+        String signature = sign(statement);
         return "{\"name\":\"" + name + "\",\"key\":\"" + key + "\",\"nonce\":\"" + nonce + "\",\"signature\":\""
                 + signature + "\",\"tcpPort\":" + TCP_PORT + ",\"udpPort\":0}";
+    }
+
+    /** Signs with the key of its registration. */
+    String sign(String statement) throws GeneralSecurityException {
+        Signature signing = Signature.getInstance("Ed25519");
+        signing.initSign(privateKey);
+        signing.update(statement.getBytes(StandardCharsets.UTF_8));
+        return BASE64URL.encodeToString(signing.sign());
     }
 
     private static String randomMap() {

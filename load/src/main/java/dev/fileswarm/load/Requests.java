@@ -63,7 +63,15 @@ final class Requests {
     }
 
     static byte[] post(String path, String token, String body) {
-        return ("POST " + path + " HTTP/1.1\r\nHost: localhost\r\n" + authorization(token)
+        return withBody("POST", path, token, body);
+    }
+
+    static byte[] put(String path, String token, String body) {
+        return withBody("PUT", path, token, body);
+    }
+
+    private static byte[] withBody(String method, String path, String token, String body) {
+        return (method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n" + authorization(token)
                         + "Content-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
                 .getBytes(StandardCharsets.US_ASCII);
     }
