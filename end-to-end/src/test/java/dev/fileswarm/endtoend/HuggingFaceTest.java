@@ -1,0 +1,128 @@
+package dev.fileswarm.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** Real releases of huggingface_hub download from a second agent's gateway, after the stand-in for the hub has stopped. */
+@ExtendWith(SharedTracker.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HuggingFaceTest {
+    static final List<String> RELEASES = List.of("newest", "0.x");
+
+    private static final Path CLIENTS = Path.of("../build/target/hub-clients").toAbsolutePath();
+    private static final String OWNER = "hf-importer";
+
+    private Network network;
+    private String endpoint;
+    private String token;
+
+    @BeforeAll
+    void publish(Tracker tracker, @TempDir Path folder) throws Exception {
+        if (RELEASES.stream().noneMatch(HuggingFaceTest::isInstalled)) return;
+        network = Network.join(tracker, folder);
+        network.peer(OWNER);
+        Fileswarm owner = network.home(OWNER);
+        try (OneCommitHub hub = new OneCommitHub(Map.of("config.json", "{}", "onnx/a b.bin", "weights"))) {
+            Fileswarm importer =
+                    owner.with("HF_ENDPOINT", hub.url()).with("no_proxy", "*").with("HF_TOKEN", "");
+            importer.run("import", "hf://datasets/org/set").expect(0);
+            importer.run("import", "hf://part", "--include", "*.json").expect(0);
+        }
+        Path source = network.folder("source");
+        for (String weights : List.of("one", "two")) {
+            Files.writeString(source.resolve("weights"), weights);
+            owner.run("push", source.toString(), "model", "--snapshot").expect(0);
+        }
+
+        Fileswarm gateway = network.home("hf-gateway");
+        gateway.run("register", "hf-gateway").expect(0);
+        token = gateway.run("gateway", "--print-token").expect(0).out().strip();
+        // Any address other than loopback makes the gateway demand its token. The network stops the agent.
+        Running running = gateway.start("gateway", "--bind", "0.0.0.0", "--port", "0", "--trust", OWNER);
+        endpoint = "http://127.0.0.1:"
+                + running.await("gateway is at http://\\S+:(\\d+)").group(1);
+    }
+
+    @AfterAll
+    void stop() {
+        if (network != null) network.close();
+    }
+
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void snapshot_download_loads_pushed_and_imported_repositories(String release, @TempDir Path home)
+            throws IOException {
+        Path script = Path.of("src/test/resources/hub_client.py");
+
+        String output = run(release, home, "python", script.toString(), OWNER, OneCommitHub.COMMIT);
+
+        assertThat(output.lines())
+                .contains(
+                        "latest: weights=two",
+                        "v1: weights=one",
+                        "tags: ['latest']",
+                        "data set at " + OneCommitHub.COMMIT + ": config.json={}, onnx/a b.bin=weights",
+                        "part: config.json={}",
+                        "part at " + OneCommitHub.COMMIT + ": config.json={}",
+                        "cached as missing: False");
+        assertThat(output)
+                .containsPattern("left out: \\w*EntryNotFoundError .*fileswarm import hf://part@" + OneCommitHub.COMMIT)
+                .containsPattern("repository: RepositoryNotFoundError .*fileswarm import hf://org/missing")
+                .containsPattern("revision: RevisionNotFoundError .*fileswarm import hf://part@refs/pr/1");
+    }
+
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void hf_download_fills_a_folder(String release, @TempDir Path home) throws IOException {
+        Path target = home.resolve("target");
+
+        run(release, home, "hf", "download", OWNER + "/model", "--revision", "v1", "--local-dir", target.toString());
+
+        assertThat(target.resolve("weights")).hasContent("one");
+    }
+
+    private static boolean isInstalled(String release) {
+        return Files.exists(CLIENTS.resolve(release).resolve("installed"));
+    }
+
+    /** Runs a program of a release with none of this machine's settings, and returns its output. */
+    private String run(String release, Path home, String program, String... arguments) throws IOException {
+        assumeTrue(isInstalled(release), "needs huggingface_hub: run .ci/hub-clients");
+        ProcessBuilder builder =
+                new ProcessBuilder(CLIENTS.resolve(release + "/bin/" + program).toString());
+        builder.command().addAll(List.of(arguments));
+        builder.environment().clear();
+        builder.environment()
+                .putAll(Map.of(
+                        "HOME",
+                        home.toString(),
+                        "HF_ENDPOINT",
+                        endpoint,
+                        "HF_TOKEN",
+                        token,
+                        "HF_HUB_DISABLE_PROGRESS_BARS",
+                        "1",
+                        "HF_HUB_DISABLE_TELEMETRY",
+                        "1",
+                        "HF_HUB_DISABLE_UPDATE_CHECK",
+                        "1"));
+        try (Running client = new Running(builder.redirectErrorStream(true).start(), program)) {
+            int status = client.awaitExit();
+            assertThat(status).as(client.output()).isZero();
+            return client.output();
+        }
+    }
+}
