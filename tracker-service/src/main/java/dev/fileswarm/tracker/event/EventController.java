@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
+import dev.fileswarm.tracker.rollout.RolloutLookup;
 import dev.fileswarm.tracker.shared.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -39,7 +40,7 @@ class EventController {
     private final Feed feed;
     private final Streams streams;
     private final Replay replay;
-    private final RolloutRenderer rollouts;
+    private final RolloutLookup rollouts;
     private final Peers peers;
     private final Inboxes inboxes;
     private final ServerSentEvents events;
@@ -51,7 +52,7 @@ class EventController {
             Feed feed,
             Streams streams,
             Replay replay,
-            RolloutRenderer rollouts,
+            RolloutLookup rollouts,
             Peers peers,
             Inboxes inboxes,
             ServerSentEvents events,
@@ -148,13 +149,8 @@ class EventController {
         EventStream stream = new EventStream(member, session, wanted, watchlist, settings.queue());
         try {
             Feed.Start start = feed.join(stream);
-            serve(
-                    stream,
-                    mail,
-                    start,
-                    rollouts.snapshot(stream),
-                    lastEventIdHeader == null ? lastEventId : lastEventIdHeader,
-                    response);
+            serve(stream, mail, start, lastEventIdHeader == null ? lastEventId : lastEventIdHeader, response);
+
         } finally {
             streams.remove(stream);
         }
@@ -172,18 +168,17 @@ class EventController {
             EventStream stream,
             Optional<StreamMail> mail,
             Feed.Start start,
-            String watchedRollouts,
             String lastEventId,
             HttpServletResponse response)
             throws IOException, InterruptedException {
+        StreamWatch watch = new StreamWatch(rollouts, stream);
         describe(response);
         OutputStream out = response.getOutputStream();
-        StreamLoop loop = new StreamLoop(stream, mail, events, out, settings.heartbeat());
+        StreamLoop loop = new StreamLoop(stream, mail, watch, events, out, settings.heartbeat());
         EventViews.Ready ready = new EventViews.Ready(cluster.trackerId(), Peers.LEASE.toSeconds());
         Optional<FeedCursor> from =
                 lastEventId == null || lastEventId.isEmpty() ? Optional.empty() : replay.resumable(lastEventId, start);
         loop.begin(ready, from.orElse(start.cursor()));
-        if (!watchedRollouts.isEmpty()) loop.sendNow(watchedRollouts);
         if (from.isPresent()) loop.replay(replay, from.get(), start.cursor());
         else if (lastEventId != null && !lastEventId.isEmpty()) loop.resync("too-old", start.cursor());
         loop.run(feed::cursor, () -> peers.isSignedIn(stream.session()));

@@ -9,6 +9,8 @@ import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.PeerView;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.rollout.AssignmentView;
+import dev.fileswarm.tracker.rollout.RolloutLookup;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.Collection;
@@ -35,7 +37,7 @@ class Renderer {
     private final Blocks blocks;
     private final Introductions introductions;
     private final OfferLookup offers;
-    private final RolloutRenderer rollouts;
+    private final RolloutLookup rollouts;
     private final ServerSentEvents events;
 
     Renderer(
@@ -43,7 +45,7 @@ class Renderer {
             Blocks blocks,
             Introductions introductions,
             OfferLookup offers,
-            RolloutRenderer rollouts,
+            RolloutLookup rollouts,
             ServerSentEvents events) {
         this.peers = peers;
         this.blocks = blocks;
@@ -67,9 +69,7 @@ class Renderer {
         long number = batch.first();
         for (FeedEvent event : batch.events())
             one.add(event, before.with(batch.tracker(), ++number).text());
-        String end = before.with(batch.tracker(), batch.next()).text();
-        one.correctPresence(end);
-        one.changedRollouts.forEach(tag -> rollouts.rollout(tag, end, audience, one.rendering));
+        one.correctPresence(before.with(batch.tracker(), batch.next()).text());
         return one.rendering;
     }
 
@@ -91,7 +91,6 @@ class Renderer {
     private final class One {
         private final Rendering rendering = new Rendering();
         private final Map<PeerName, Boolean> toldOnline = new LinkedHashMap<>();
-        private final Set<TagId> changedRollouts = new LinkedHashSet<>();
         private final Map<PeerName, PeerInfo> known;
         private final Map<PeerName, Set<PeerName>> hiding;
         private final Predicate<PeerName> isReader;
@@ -119,11 +118,8 @@ class Renderer {
                 case FeedEvent.Introduction introduction -> introduction(introduction, cursor);
                 case FeedEvent.Sight sight -> sight(sight, cursor);
                 case FeedEvent.SignedOut out -> rendering.signedOut(out.name(), out.session());
-                case FeedEvent.Assigned assigned -> {
-                    rollouts.assignment(assigned.tag(), cursor, audience, rendering);
-                    changedRollouts.add(assigned.tag());
-                }
-                case FeedEvent.Progressed progressed -> changedRollouts.add(progressed.tag());
+                case FeedEvent.Assigned assigned -> assignment(assigned.tag(), cursor);
+                case FeedEvent.Progressed progressed -> rendering.toWatchers(progressed.tag());
                 case FeedEvent.Lost ignored ->
                     rendering.toAll(null, events.event("resync", cursor, new EventViews.Reason("lost")), Set.of());
             }
@@ -179,6 +175,22 @@ class Renderer {
                     .ifPresent(told -> rendering.toEach(
                             Topic.INTRODUCTIONS,
                             Map.of(introduction.to(), events.event("introduction", cursor, told))));
+        }
+
+        private void assignment(TagId tag, String cursor) {
+            Set<PeerName> readers = audience.stream()
+                    .filter(stream -> stream.topics().contains(Topic.ROLLOUTS))
+                    .map(EventStream::reader)
+                    .collect(Collectors.toSet());
+            // Most subscribers get the same view, which is serialized once.
+            Map<AssignmentView, String> serialized = new HashMap<>();
+            Map<PeerName, String> texts = new HashMap<>();
+            rollouts.assignments(tag, readers)
+                    .forEach((reader, view) -> texts.put(
+                            reader,
+                            serialized.computeIfAbsent(view, data -> events.event("assignment", cursor, data))));
+            rendering.toEach(Topic.ROLLOUTS, texts);
+            rendering.toWatchers(tag);
         }
 
         private void sight(FeedEvent.Sight sight, String cursor) {

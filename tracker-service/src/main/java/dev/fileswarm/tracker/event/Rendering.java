@@ -6,9 +6,11 @@ import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What one batch means to each reader. Most readers get the same, which is made once; those whom something in it is for,
@@ -16,6 +18,7 @@ import java.util.Set;
  */
 final class Rendering {
     private final List<Part> parts = new ArrayList<>();
+    private final Set<TagId> changedRollouts = new LinkedHashSet<>();
     private final Set<PeerName> special = new HashSet<>();
     private final Map<Set<Topic>, List<Outgoing>> common = new HashMap<>();
 
@@ -26,9 +29,6 @@ final class Rendering {
 
         /** To those named, each with a text of its own. */
         record Private(Topic topic, Map<PeerName, String> texts) implements Part {}
-
-        /** To those named, on their streams that watch the tag's artifact. */
-        record Watched(TagId tag, Map<PeerName, String> texts) implements Part {}
 
         record Mail(Outgoing.Mail mail, Set<PeerName> receivers) implements Part {}
 
@@ -46,9 +46,8 @@ final class Rendering {
         special.addAll(texts.keySet());
     }
 
-    void toWatchers(TagId tag, Map<PeerName, String> texts) {
-        parts.add(new Part.Watched(tag, texts));
-        special.addAll(texts.keySet());
+    void toWatchers(TagId tag) {
+        changedRollouts.add(tag);
     }
 
     void mail(Outgoing.Mail mail, Set<PeerName> receivers) {
@@ -63,8 +62,13 @@ final class Rendering {
 
     /** In the order of the events. */
     List<Outgoing> forStream(EventStream stream) {
-        if (special.contains(stream.reader())) return outgoing(stream);
-        return common.computeIfAbsent(stream.topics(), wanted -> outgoing(stream));
+        List<Outgoing> events = special.contains(stream.reader())
+                ? outgoing(stream)
+                : common.computeIfAbsent(stream.topics(), wanted -> outgoing(stream));
+        if (stream.watchlist().artifacts().isEmpty()) return events;
+        Stream<Outgoing> watched =
+                changedRollouts.stream().filter(stream.watchlist()::covers).map(Outgoing.Watched::new);
+        return Stream.concat(events.stream(), watched).toList();
     }
 
     private List<Outgoing> outgoing(EventStream stream) {
@@ -81,10 +85,6 @@ final class Rendering {
                 }
                 case Part.Private each -> {
                     if (topics.contains(each.topic())) text.append(each.texts().getOrDefault(reader, ""));
-                }
-                case Part.Watched watched -> {
-                    if (stream.watchlist().covers(watched.tag()))
-                        text.append(watched.texts().getOrDefault(reader, ""));
                 }
                 case Part.Mail some -> {
                     if (topics.contains(Topic.MESSAGES) && some.receivers().contains(reader)) {

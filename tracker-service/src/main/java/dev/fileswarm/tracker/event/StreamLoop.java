@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.event;
 
 import dev.fileswarm.tracker.message.MessageView;
+import dev.fileswarm.tracker.rollout.RolloutView;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -16,6 +17,7 @@ final class StreamLoop {
 
     private final EventStream stream;
     private final Optional<StreamMail> mail;
+    private final StreamWatch watch;
     private final ServerSentEvents events;
     private final OutputStream out;
     private final Duration heartbeat;
@@ -29,11 +31,13 @@ final class StreamLoop {
     StreamLoop(
             EventStream stream,
             Optional<StreamMail> mail,
+            StreamWatch watch,
             ServerSentEvents events,
             OutputStream out,
             Duration heartbeat) {
         this.stream = stream;
         this.mail = mail;
+        this.watch = watch;
         this.events = events;
         this.out = out;
         this.heartbeat = heartbeat;
@@ -42,12 +46,6 @@ final class StreamLoop {
     void begin(EventViews.Ready ready, FeedCursor at) throws IOException {
         write(events.event("ready", at.text(), ready));
         clientAt = at;
-        out.flush();
-    }
-
-    /** Sends events that have no place in the feed. */
-    void sendNow(String text) throws IOException {
-        write(text);
         out.flush();
     }
 
@@ -64,6 +62,7 @@ final class StreamLoop {
                 switch (one) {
                     case Outgoing.Text text -> out.write(text.bytes());
                     case Outgoing.Mail message -> came.add(message.messageId());
+                    case Outgoing.Watched watched -> watch.changed(watched.tag());
                     // Of a session that began anew since; the one that asks is good.
                     case Outgoing.End ignored -> {}
                 }
@@ -81,6 +80,7 @@ final class StreamLoop {
      */
     void run(Supplier<FeedCursor> cursor, BooleanSupplier signedIn) throws IOException, InterruptedException {
         while (true) {
+            if (!stream.hasMore()) sendRollouts();
             FeedCursor handedOver = cursor.get();
             List<Outgoing> some = stream.next(heartbeat);
             if (some == null) heartbeat(handedOver);
@@ -96,6 +96,7 @@ final class StreamLoop {
             switch (one) {
                 case Outgoing.Text text -> out.write(text.bytes());
                 case Outgoing.Mail came -> sendMail(List.of(came.messageId()), came.cursor());
+                case Outgoing.Watched watched -> watch.changed(watched.tag());
                 case Outgoing.End end -> {
                     write(events.event(
                             "goodbye", null, new EventViews.Reason(end.reason().text())));
@@ -116,6 +117,17 @@ final class StreamLoop {
             mailCursor = null;
         } catch (RuntimeException storeIsAway) {
             // Nothing is lost, it waits in the inbox: the next event or heartbeat tries again.
+        }
+    }
+
+    /** These events have no id: a resumed stream gets the current state of all that it watches. */
+    private void sendRollouts() throws IOException {
+        try {
+            List<RolloutView> rollouts = watch.takeNew();
+            for (RolloutView rollout : rollouts) write(events.event("rollout", null, rollout));
+            if (!rollouts.isEmpty()) out.flush();
+        } catch (RuntimeException storeIsAway) {
+            // The next event or heartbeat tries again.
         }
     }
 

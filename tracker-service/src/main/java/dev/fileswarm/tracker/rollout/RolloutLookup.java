@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,7 +23,6 @@ public class RolloutLookup {
 
     private final Assignments assignments;
     private final RolloutQueries queries;
-    private final Reconciler reconciler;
     private final SubscriptionStore subscriptions;
     private final TagLookup tags;
     private final Blocks blocks;
@@ -31,13 +30,11 @@ public class RolloutLookup {
     RolloutLookup(
             Assignments assignments,
             RolloutQueries queries,
-            Reconciler reconciler,
             SubscriptionStore subscriptions,
             TagLookup tags,
             Blocks blocks) {
         this.assignments = assignments;
         this.queries = queries;
-        this.reconciler = reconciler;
         this.subscriptions = subscriptions;
         this.tags = tags;
         this.blocks = blocks;
@@ -55,23 +52,16 @@ public class RolloutLookup {
         return views;
     }
 
-    /** The current rollout as each reader sees it. Empty if the tag does not exist. */
-    public Map<PeerName, RolloutView> rollout(TagId tag, Set<PeerName> readers) {
-        Map<PeerName, RolloutView> views = new HashMap<>();
-        Map<Sight, Optional<RolloutView>> bySight = new HashMap<>();
-        reconciler
-                .reconcile(tag)
-                .ifPresent(rollout -> blocks.sightsOf(readers)
-                        .forEach((reader, sight) -> bySight.computeIfAbsent(sight, same -> queries.view(rollout, same))
-                                .ifPresent(view -> views.put(reader, view))));
-        return views;
+    /** The current rollout as a reader sees it. Empty if the tag does not exist. */
+    public Optional<RolloutView> rollout(TagId tag, PeerName reader) {
+        return queries.find(tag, blocks.sightOf(reader));
     }
 
-    /** The current rollouts of all tags of these artifacts, as one reader sees them. */
-    public List<RolloutView> rollouts(Collection<ArtifactId> artifacts, PeerName reader) {
+    /** The tags that these artifacts have now. */
+    public List<TagId> tagsOf(Collection<ArtifactId> artifacts) {
         return tags.ofArtifacts(artifacts).stream()
                 .sorted(SubscribedTags.BY_KEY)
-                .flatMap(tag -> rollout(tag.id(), Set.of(reader)).values().stream())
+                .map(CurrentTag::id)
                 .toList();
     }
 

@@ -8,9 +8,12 @@ import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.tracker.store.Together;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,13 @@ import org.springframework.stereotype.Component;
 class RolloutQueries {
     /** Bounds the work for a page whose status filter matches few rollouts. */
     private static final int MAX_SCANNED = Page.MAX_LIMIT;
+
+    private static final int BATCHES_AT_ONCE = 2;
+    private static final int READS_PER_BATCH = 100;
+
+    /** Concurrent readers of one rollout share one pass over its subscribers. */
+    private final Together<TagId, Optional<Rollout>> reads =
+            new Together<>(BATCHES_AT_ONCE, READS_PER_BATCH, this::readAll);
 
     private final Reconciler reconciler;
     private final TagLookup tags;
@@ -38,8 +48,12 @@ class RolloutQueries {
         this.subscriptions = subscriptions;
     }
 
+    Optional<RolloutView> find(TagId id, Sight sight) {
+        return reads.ask(id).flatMap(rollout -> view(rollout, sight));
+    }
+
     RolloutView get(TagId id, Sight sight) {
-        return reconciler.reconcile(id).flatMap(rollout -> view(rollout, sight)).orElseThrow(() -> tags.notFound(id));
+        return find(id, sight).orElseThrow(() -> tags.notFound(id));
     }
 
     /** By {@link TagId#key}. */
@@ -53,9 +67,7 @@ class RolloutQueries {
         List<RolloutView> items = new ArrayList<>();
         int scanned = 0;
         while (scanned < Math.min(remaining.size(), MAX_SCANNED) && items.size() < limit) {
-            reconciler
-                    .reconcile(remaining.get(scanned++))
-                    .flatMap(rollout -> view(rollout, sight))
+            find(remaining.get(scanned++), sight)
                     .filter(view -> filter.status() == null || view.status() == filter.status())
                     .ifPresent(items::add);
         }
@@ -71,7 +83,7 @@ class RolloutQueries {
             TagId id, @Nullable SubscriberState state, @Nullable String after, int limit, Sight sight) {
         String previous = Objects.requireNonNullElse(Cursor.SUBSCRIBERS.key(after), "");
         List<SubscriberView> matching =
-                reconciler.reconcile(id).orElseThrow(() -> tags.notFound(id)).subscriberViews(sight).stream()
+                reads.ask(id).orElseThrow(() -> tags.notFound(id)).subscriberViews(sight).stream()
                         .filter(view -> (state == null || view.state() == state)
                                 && view.key().compareTo(previous) > 0)
                         .limit(limit + 1L)
@@ -83,6 +95,13 @@ class RolloutQueries {
     Optional<RolloutView> view(Rollout rollout, Sight sight) {
         return tags.view(rollout.tag(), sight)
                 .map(move -> RolloutView.of(rollout, move.version(), rollout.subscriberViews(sight)));
+    }
+
+    private List<Optional<Rollout>> readAll(List<TagId> ids) {
+        Map<TagId, Optional<Rollout>> read = new HashMap<>();
+        return ids.stream()
+                .map(id -> read.computeIfAbsent(id, reconciler::reconcile))
+                .toList();
     }
 
     private List<CurrentTag> candidates(Filter filter) {
