@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.failure.Failures;
@@ -73,6 +74,7 @@ final class Examination {
 
     private Finding home() throws IOException, AgentException {
         AgentSettings settings = settings();
+        GatewayOptions.configured(invocation);
         invocation.config().sharedFolder(); // no agent needs it, but offer does
         if (!Files.exists(home.folder())) {
             return Finding.fine("home", home.folder() + " is not there yet; fileswarm register NAME makes it")

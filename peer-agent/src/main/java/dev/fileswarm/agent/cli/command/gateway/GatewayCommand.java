@@ -27,7 +27,6 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  fileswarm gateway",
-            "  curl -O http://127.0.0.1:7380/artifacts/anna/model/latest/config.json",
             "  fileswarm gateway --bind 0.0.0.0 --cache-size 200GiB",
             "  fileswarm gateway --print-token"
         })
