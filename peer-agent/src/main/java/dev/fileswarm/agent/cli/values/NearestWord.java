@@ -4,8 +4,11 @@ import dev.fileswarm.agent.text.Typos;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what a mistyped word was meant to be. */
+@NullMarked
 public final class NearestWord {
     /** What people try who know other programs. */
     private static final Map<String, String> ELSEWHERE = Map.ofEntries(
@@ -44,13 +47,13 @@ public final class NearestWord {
     private NearestWord() {}
 
     /** The command that was probably meant; null where none is near. */
-    public static String toCommand(String typed, Collection<String> commands) {
+    public static @Nullable String toCommand(String typed, Collection<String> commands) {
         String known = ELSEWHERE.get(typed.toLowerCase(Locale.ROOT));
         return known != null ? known : to(typed, commands);
     }
 
     /** The nearest of the words; null where none is near. Swapping two neighbours counts as one mistake. */
-    public static String to(String typed, Collection<String> words) {
+    public static @Nullable String to(String typed, Collection<String> words) {
         return Typos.nearest(typed, words).orElse(null);
     }
 }
