@@ -3,6 +3,7 @@ package dev.fileswarm.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tree.share.StoredTrees;
@@ -28,6 +29,24 @@ class SubscriberTrustTest extends SubscriberFixture {
         tracker.release(APP);
         await(State.LIVE, 2);
         awaitVersions("v2");
+    }
+
+    @Test
+    void a_halted_rollout_gives_a_new_machine_the_previous_version() throws Exception {
+        agents.push(source, "app");
+        agents.agent("carla")
+                .fetch(
+                        TreeAgents.request(
+                                agents.agent("carla").trees().resolve(APP).version(), folder.resolve("v1")),
+                        TreeAgents.NOBODY);
+        push("two");
+        tracker.assign(APP, "halted", 0, false);
+        subscribe(2, null);
+
+        SubscriptionStatus status =
+                await(seen -> "the rollout is halted".equals(seen.progress().reason()));
+        assertThat(status.liveVersion()).isEqualTo(1);
+        awaitVersions("v1");
     }
 
     @Test
