@@ -11,14 +11,14 @@ class DemoTest {
     Path folder;
 
     @Test
-    void the_demo_fetches_one_file_from_three_peers_and_ends_by_itself() {
-        String out = Fileswarm.at(folder).run("demo", "--once").expect(0).out();
+    void the_demo_rolls_out_a_folder_and_a_small_change_and_ends_by_itself() {
+        String out =
+                Fileswarm.at(folder).within(600).run("demo", "--once").expect(0).out();
 
         assertThat(out)
-                .containsPattern("anna\\s+gave\\s+[0-9.]+ MiB")
-                .containsPattern("ben\\s+gave\\s+[0-9.]+ MiB")
-                .containsPattern("carla\\s+gave\\s+[0-9.]+ MiB")
-                .containsPattern("verified\\s+[0-9a-f]{64}-67108864")
+                .containsPattern("v1\\s+is live on 3 machines")
+                .containsPattern("v2\\s+is live on 3 machines")
+                .containsPattern("anna sent [0-9.]+ KiB instead of 1[0-9.]+ MiB, which saves 99")
                 .contains("byte-identical")
                 .containsPattern("Swagger UI\\s+http://\\S+/swagger-ui.html");
     }

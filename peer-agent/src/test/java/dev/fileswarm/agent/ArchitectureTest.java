@@ -183,7 +183,7 @@ class ArchitectureTest {
             Map.entry("localapi", Set.of("service", "daemon", "store")),
             Map.entry("page", Set.of("localapi", "service", "time")),
             Map.entry("shell", Set.of()),
-            Map.entry("demo", Set.of("localapi", "service", "model")),
+            Map.entry("demo", Set.of("tree.scan", "store", "localapi", "service", "model")),
             Map.entry("cli.process", Set.of("service", "store")),
             Map.entry("cli.values", Set.of("cli.process", "tree", "service", "model")),
             Map.entry("cli.output", Set.of("cli.values", "cli.process", "service", "model")),

@@ -5,51 +5,55 @@ import dev.fileswarm.agent.localapi.LocalApiClient;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.FetchReport;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.OfferRequest;
-import dev.fileswarm.agent.service.PeerShare;
-import dev.fileswarm.agent.service.Share;
-import java.io.BufferedOutputStream;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.store.Folders;
+import dev.fileswarm.agent.store.PlainFiles;
+import dev.fileswarm.agent.tree.scan.LinkPolicy;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
-/** Shows the whole of Fileswarm once, on this machine, with a real file. */
+/** Shows a rollout on this machine: a folder goes to three subscribers, and a small change follows. */
+@NullMarked
 public final class Demo implements AutoCloseable {
-    private static final String FILE_NAME = "demo.bin";
-    private static final int FILE_MEBIBYTES = 64;
-    private static final List<String> HOLDERS = List.of("anna", "ben", "carla");
-    private static final String FETCHER = "dora";
-    private static final String ORIGIN = "origin";
+    private static final String PUBLISHER = "anna";
+    private static final List<String> SUBSCRIBERS = List.of("ben", "carla", "dora");
+    private static final String ARTIFACT = "model";
+    private static final String REFERENCE = PUBLISHER + "/" + ARTIFACT;
+
     private static final Pattern TRACKER_READY = Pattern.compile("tracker listening on (http\\S+)");
     private static final Pattern PEER_READY = Pattern.compile("is online");
+    private static final Duration ROLLOUT_TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final String launcher;
     private final Path folder;
     private final BiConsumer<String, String> lines;
-    private final List<DemoProcess> processes = new ArrayList<>();
-    private final Map<String, AgentService> agents = new TreeMap<>();
+    private final List<DemoProcess> processes = new CopyOnWriteArrayList<>();
+    private final Map<String, AgentService> agents = new HashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
+     * Creates the demo's temporary folder.
+     *
      * @param launcher path of the {@code fileswarm} launcher
      * @param lines takes the padded label and the text of each line
      */
@@ -59,31 +63,31 @@ public final class Demo implements AutoCloseable {
         this.folder = Files.createTempDirectory("fileswarm-demo-");
     }
 
-    /**
-     * Runs it all.
-     *
-     * @return whether the fetched file is byte-identical to the first
-     */
+    /** Runs the demo, and returns whether every subscriber's copy of both versions was identical to the source. */
     public boolean run() throws IOException, InterruptedException, AgentException, DemoFailure {
-        say("", "A tracker, three peers that each hold a third of a file, and a fourth that fetches it from them.");
+        say("", "Anna pushes a folder to three machines, and then a small change.");
         DemoProcess trackerProcess = start("tracker", "tracker", "--port", "0", "--management-port", "0");
-        Path original = makeFile();
+        DemoModel model = DemoModel.create(folder.resolve(ARTIFACT));
         String tracker = trackerProcess.await(TRACKER_READY).group(1);
-        say("tracker", tracker + " (embedded store)");
+        say("tracker", tracker);
         startPeers(tracker);
 
-        Share share = offer(original);
-        say("file", FILE_NAME + ", " + FILE_MEBIBYTES + " MiB of random bytes, " + Count.of(share.chunks(), "chunk"));
-        spread(share);
+        for (String name : SUBSCRIBERS) {
+            agent(name)
+                    .subscriptions()
+                    .subscribe(Subscription.of(REFERENCE, into(name).toString()));
+            say(name, "$ fileswarm subscribe " + REFERENCE + " --into srv");
+        }
+        boolean isIdentical = rollOut(model);
+        say(PUBLISHER, model.change());
+        isIdentical &= rollOut(model);
 
-        FetchReport report = fetch(FETCHER, share, null);
-        tell(report);
-        Path fetched = Path.of(report.file());
-        boolean identical = Files.mismatch(original, fetched) == -1;
-        say("verified", share.content());
-        say("", identical ? "byte-identical to the original" : "DIFFERS from the original: " + fetched);
+        say(
+                "verified",
+                isIdentical ? "every copy is byte-identical to Anna's folder" : "a copy DIFFERS from Anna's folder");
+        say("web page", tracker);
         say("Swagger UI", tracker + "/swagger-ui.html");
-        return identical;
+        return isIdentical;
     }
 
     private DemoProcess start(String name, String... arguments) throws IOException {
@@ -92,111 +96,95 @@ public final class Demo implements AutoCloseable {
         return process;
     }
 
+    private void startPeers(String tracker) throws IOException, InterruptedException, DemoFailure {
+        Map<String, DemoProcess> peers = new LinkedHashMap<>();
+        for (String name :
+                Stream.concat(Stream.of(PUBLISHER), SUBSCRIBERS.stream()).toList()) {
+            peers.put(name, start(name, "peer", name, "--tracker", tracker));
+        }
+        for (Map.Entry<String, DemoProcess> peer : peers.entrySet()) {
+            peer.getValue().await(PEER_READY);
+            LocalApiAddress address = LocalApiAddress.read(home(peer.getKey()).resolve(LocalApiAddress.FILE_NAME))
+                    .orElseThrow(() -> new DemoFailure("a peer is online but has no local API"));
+            agents.put(peer.getKey(), new LocalApiClient(address).agent());
+        }
+    }
+
+    /** Pushes the folder, waits for all subscribers, and returns whether their copies are identical to it. */
+    private boolean rollOut(DemoModel model) throws IOException, InterruptedException, AgentException, DemoFailure {
+        say(PUBLISHER, "$ fileswarm push " + ARTIFACT + " --wait");
+        AgentService publisher = agent(PUBLISHER);
+        long uploadedBefore = publisher.status().uploadedBytes();
+        long startNanos = System.nanoTime();
+        PushRequest request =
+                new PushRequest(model.path().toString(), ARTIFACT, "", List.of(), LinkPolicy.INSIDE_ONLY, false, false);
+        ArtifactVersion version = publisher.trees().push(request, _ -> {}).version();
+        for (String name : SUBSCRIBERS) awaitLive(name, version, startNanos);
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+
+        long sent = publisher.status().uploadedBytes() - uploadedBefore;
+        long copies = version.size() * SUBSCRIBERS.size();
+        say(
+                "v" + version.number(),
+                String.format(
+                        Locale.ROOT,
+                        "is live on %d machines after %.1f s (%s, %s)",
+                        SUBSCRIBERS.size(),
+                        seconds,
+                        Count.of(version.files(), "file"),
+                        PlainFiles.size(version.size())));
+        say(
+                "",
+                String.format(
+                        Locale.ROOT,
+                        "%s sent %s instead of %s, which saves %.1f %%",
+                        PUBLISHER,
+                        PlainFiles.size(sent),
+                        PlainFiles.size(copies),
+                        Math.floor(1000.0 * (copies - sent) / copies) / 10));
+
+        boolean isIdentical = true;
+        for (String name : SUBSCRIBERS)
+            isIdentical &= model.isIdenticalTo(into(name).resolve("current"));
+        return isIdentical;
+    }
+
+    private void awaitLive(String name, ArtifactVersion version, long startNanos)
+            throws IOException, InterruptedException, AgentException, DemoFailure {
+        while (true) {
+            SubscriptionStatus status = agent(name).subscriptions().list().getFirst();
+            SubscriberProgress progress = status.progress();
+            if (progress.state() == State.LIVE && Objects.equals(status.liveVersion(), version.number())) return;
+            if (progress.state() == State.FAILED || System.nanoTime() - startNanos > ROLLOUT_TIMEOUT.toNanos()) {
+                throw new DemoFailure(
+                        name + " is " + progress.state() + (progress.reason() == null ? "" : ": " + progress.reason()));
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    private AgentService agent(String name) {
+        return Objects.requireNonNull(agents.get(name));
+    }
+
     private Path home(String name) {
         return folder.resolve(name);
     }
 
-    private Path makeFile() throws IOException {
-        Path file = folder.resolve(FILE_NAME);
-        RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
-        byte[] mebibyte = new byte[1 << 20];
-        try (OutputStream stream = new BufferedOutputStream(Files.newOutputStream(file))) {
-            for (int i = 0; i < FILE_MEBIBYTES; i++) {
-                random.nextBytes(mebibyte);
-                stream.write(mebibyte);
-            }
-        }
-        return file;
-    }
-
-    private void startPeers(String tracker) throws IOException, InterruptedException, DemoFailure {
-        List<String> names = Stream.of(Stream.of(ORIGIN), HOLDERS.stream(), Stream.of(FETCHER))
-                .flatMap(s -> s)
-                .toList();
-        List<DemoProcess> peers = new ArrayList<>();
-        for (String name : names) peers.add(start(name, "peer", name, "--tracker", tracker));
-        for (int i = 0; i < names.size(); i++) {
-            peers.get(i).await(PEER_READY);
-            LocalApiAddress address = LocalApiAddress.read(home(names.get(i)).resolve(LocalApiAddress.FILE_NAME))
-                    .orElseThrow(() -> new DemoFailure("a peer is online but has no local API"));
-            agents.put(names.get(i), new LocalApiClient(address).agent());
-        }
-    }
-
-    private Share offer(Path file) throws AgentException, IOException, InterruptedException, DemoFailure {
-        AgentService origin = agents.get(ORIGIN);
-        origin.offer(new OfferRequest(List.of(file.toString()), null, null, false, false), event -> {});
-        return origin.shares().stream()
-                .findFirst()
-                .orElseThrow(() -> new DemoFailure("the file was offered but is not among the shares"));
-    }
-
-    /** Gives each holder its third; then the peer that had the whole file leaves. */
-    private void spread(Share share) throws IOException, InterruptedException, AgentException, DemoFailure {
-        List<Callable<FetchReport>> fetches = new ArrayList<>();
-        for (int i = 0; i < HOLDERS.size(); i++) {
-            String holder = HOLDERS.get(i);
-            int first = i * share.chunks() / HOLDERS.size();
-            int end = (i + 1) * share.chunks() / HOLDERS.size();
-            List<Integer> chunks = IntStream.range(first, end).boxed().toList();
-            fetches.add(() -> fetch(holder, share, chunks));
-            say(holder, "holds chunks " + first + " to " + (end - 1));
-        }
-        for (FetchReport report : together(fetches)) {
-            if (report.complete()) throw new DemoFailure("a peer received more than a third of the file");
-        }
-        agents.remove(ORIGIN).stop();
-        say(ORIGIN, "had the whole file, gave each of them a third, and has left");
-    }
-
-    private FetchReport fetch(String who, Share share, List<Integer> chunks)
-            throws AgentException, IOException, InterruptedException {
-        Path into = Files.createDirectories(home(who).resolve("files"));
-        return agents.get(who)
-                .fetch(
-                        new FetchRequest(
-                                share.content(), share.name(), into.toString(), chunks, null, false, null, null),
-                        event -> {});
-    }
-
-    private static <T> List<T> together(List<Callable<T>> calls)
-            throws IOException, InterruptedException, AgentException {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<T> results = new ArrayList<>();
-            for (Future<T> result : threads.invokeAll(calls)) results.add(result.get());
-            return results;
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case AgentException failure -> throw failure;
-                case IOException failure -> throw failure;
-                default -> throw new IllegalStateException(e.getCause());
-            }
-        }
-    }
-
-    private void tell(FetchReport report) {
-        say(FETCHER, "fetched the file from all of them at once:");
-        for (PeerShare peer : report.peers()) {
-            say("", String.format(Locale.ROOT, "%-8s gave %5.1f MiB", peer.peer(), peer.bytes() / (double) (1 << 20)));
-        }
-        say(
-                "speed",
-                String.format(
-                        Locale.ROOT, "%.0f MB/s (%.2f s)", report.size() / report.seconds() / 1e6, report.seconds()));
+    private Path into(String name) {
+        return home(name).resolve("srv");
     }
 
     private void say(String what, String text) {
         lines.accept(String.format("  %-11s ", what), text);
     }
 
-    /** Ends every process and removes every file of the demonstration. */
+    /** Ends every process and removes every file of the demo. */
     @Override
     public void close() throws IOException {
         if (!closed.compareAndSet(false, true)) return;
         processes.reversed().forEach(DemoProcess::end);
         processes.reversed().forEach(DemoProcess::close);
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) Files.deleteIfExists(file);
-        }
+        Folders.deleteRecursively(folder);
     }
 }

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "demo",
-        description = "Run a tracker and four peers on this machine",
+        description = "Show a rollout to three peers on this machine",
         footer = {"", "Examples:", "  fileswarm demo", "  fileswarm demo --once"})
 public final class DemoCommand extends Command {
-    @Option(names = "--once", description = "Exit after the transfer, with status 0 only if the copy is identical.")
+    @Option(names = "--once", description = "Exit after the rollouts, with status 0 only if all copies are identical.")
     boolean once;
 
     @Override
