@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -154,6 +155,14 @@ public final class Exchange {
         if (!isHead()) write(ByteBuffer.wrap(bytes));
     }
 
+    /** Frames a body of unknown length. Without chunks, a client that has asked to close would take a broken response for whole. */
+    void useChunkedEncoding() throws Refusal {
+        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0) {
+            throw new Refusal(505, "this response needs HTTP/1.1", "behind nginx, set proxy_http_version 1.1");
+        }
+        setHeader("Transfer-Encoding", "chunked");
+    }
+
     /** Sends part of the body. The first call sends the status and the headers. */
     void write(ByteBuffer bytes) throws IOException {
         Content.Sink.write(response, false, bytes);
@@ -186,7 +195,11 @@ public final class Exchange {
     /** Replaces a response of which nothing has been sent by an error. */
     void sendError(AgentException failure) throws IOException {
         int status = Refusal.statusOf(failure);
-        Stream.of(HttpHeader.ETAG, HttpHeader.LAST_MODIFIED, HttpHeader.CONTENT_DISPOSITION)
+        Stream.of(
+                        HttpHeader.ETAG,
+                        HttpHeader.LAST_MODIFIED,
+                        HttpHeader.CONTENT_DISPOSITION,
+                        HttpHeader.TRANSFER_ENCODING)
                 .forEach(response.getHeaders()::remove);
         if (status != 416) response.getHeaders().remove(HttpHeader.CONTENT_RANGE);
         if (status == 503) setHeader("Retry-After", "5");

@@ -38,7 +38,8 @@ public record GatewaySettings(
                 512, Duration.ofSeconds(60), new ContentReader.Timeouts(Duration.ofSeconds(8), Duration.ofSeconds(30)));
     }
 
+    /** A gateway on loopback that has a public URL is behind a proxy, whose clients look local. */
     public boolean needsToken() {
-        return !isOpen && !bind.isLoopbackAddress();
+        return !isOpen && (!bind.isLoopbackAddress() || url != null);
     }
 }

@@ -81,8 +81,7 @@ public final class OfferedFiles {
     }
 
     private List<File> byName(String word) throws TrackerException {
-        if (!canBeName(word)) return List.of();
-        for (String name : Spellings.of(word)) {
+        for (String name : namesFor(word)) {
             List<Offer> offers =
                     Page.all(after -> tracker.offers(OfferFilter.named(name, null), after, Page.MAX_LIMIT));
             if (offers.isEmpty()) continue;
@@ -94,7 +93,7 @@ public final class OfferedFiles {
     }
 
     private List<File> lastSeen(String word) throws AgentException, IOException {
-        List<String> names = Spellings.of(word);
+        List<String> names = namesFor(word);
         boolean mayBeId = ContentId.looksLikePrefix(word);
         return people.table().rows().stream()
                 .filter(row -> names.contains(row.name()) || (mayBeId && isIdOf(word, row.contentId())))
@@ -106,12 +105,14 @@ public final class OfferedFiles {
         return word.equals(content.toString()) || content.root().toString().startsWith(word);
     }
 
-    private static boolean canBeName(String word) {
+    /** A whole id is never a name, or any member could answer for a withdrawn file, and for the links to it. */
+    private static List<String> namesFor(String word) {
+        if (ContentId.looksLikePrefix(word) && word.contains("-")) return List.of();
         try {
             SafeFileName.chosen(word);
-            return true;
+            return Spellings.of(word);
         } catch (StoreException e) {
-            return false;
+            return List.of();
         }
     }
 

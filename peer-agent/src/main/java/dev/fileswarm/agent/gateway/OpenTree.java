@@ -74,10 +74,7 @@ public final class OpenTree implements AutoCloseable {
     /** Answers with a file of this tree, honouring ranges and conditions. Headers that the route has set are kept, ETag included. */
     public void send(Exchange exchange, TreeEntry.File file) throws AgentException, IOException, InterruptedException {
         String name = TreePaths.name(exchange.path().getLast());
-        ServedFile served = reader.holds(file.content())
-                ? new ServedFile(name, file.content(), version.time(), file.content(), 0)
-                : new ServedFile(name, file.content(), version.time(), index().body(), file.bodyOffset());
-        served.send(exchange, reader);
+        new ServedFile(name, file.content(), version.time(), index().body(), file.bodyOffset()).send(exchange, reader);
     }
 
     /** Writes the bytes of a file of this tree, fetching them if necessary. The stream stays open. */

@@ -34,6 +34,7 @@ record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder fo
             exchange.sendHeaders();
             return;
         }
+        exchange.useChunkedEncoding();
         PathFilter filter = folder.path().isEmpty()
                 ? PathFilter.ALL
                 : PathFilter.of(List.of(literalPattern(folder.path())), List.of());

@@ -54,7 +54,8 @@ final class Followers {
         for (Follower follower : all()) {
             Subscription now = subscriptionFor(follower.reference());
             boolean hasFailed = follower.status().snapshot().progress().state() == SubscriberProgress.State.FAILED;
-            if (follower.subscription().equals(now) && !(now.equals(retried) && hasFailed)) continue;
+            boolean isRetried = hasFailed && follower.subscription().equals(retried);
+            if (follower.subscription().equals(now) && !isRetried) continue;
             follower.status().stop();
             follower.awaitStop();
             followers.remove(follower.reference());

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.gateway.TlsFiles;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.tree.TestTree;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -100,6 +101,22 @@ class GatewayAccessTest {
             }
             assertThat(anna.gateway().link(fileLink(60)).loopback()).isTrue();
             assertThat(anna.stopUnlessNeeded()).isFalse();
+        }
+    }
+
+    @Test
+    void needsTheTokenBehindAProxy() throws Exception {
+        GatewaySettings proxied = new GatewaySettings(
+                InetAddress.getLoopbackAddress(),
+                0,
+                1 << 20,
+                false,
+                null,
+                "https://files.example.org",
+                List.of(),
+                TestGateway.PATIENT);
+        try (TestGateway gateway = new TestGateway(agents.agent("ben"), proxied)) {
+            assertThat(gateway.get(FILE).statusCode()).isEqualTo(401);
         }
     }
 

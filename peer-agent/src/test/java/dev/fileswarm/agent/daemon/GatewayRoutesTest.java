@@ -122,6 +122,23 @@ class GatewayRoutesTest {
     }
 
     @Test
+    void doesNotTakeAWholeIdForAName(@TempDir Path own) throws Exception {
+        String withdrawn = TestTree.idOf(new byte[] {1, 2, 3}).toString();
+        offer("anna", Files.writeString(own.resolve(withdrawn), "other bytes"));
+
+        assertThat(gateway.get("/files/" + withdrawn).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void framesATarAlsoForAClientThatAsksToClose() throws Exception {
+        try (Socket socket = gateway.connect(MODEL + "?format=tar", "localhost")) {
+            assertThat(TestGateway.readHead(socket)).contains("Transfer-Encoding: chunked");
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
+                    .endsWith("\r\n0\r\n\r\n");
+        }
+    }
+
+    @Test
     void doesNotServeAContentThatNobodyOffers() throws Exception {
         assertThat(gateway.get(MODEL + "weights.bin").body()).isEqualTo(WEIGHTS);
         String body =

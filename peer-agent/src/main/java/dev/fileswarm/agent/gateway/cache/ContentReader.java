@@ -98,14 +98,6 @@ public final class ContentReader implements AutoCloseable {
         }
     }
 
-    /** Whether this agent holds all of a content, in the cache or elsewhere. */
-    public boolean holds(ContentId content) {
-        return swarm.library()
-                .find(content)
-                .filter(source -> source.held().isComplete())
-                .isPresent();
-    }
-
     /** Retains the cached chunks of a content, which afterwards count as just used. */
     public Retention retain(ContentId content) {
         List<ChunkCache.Pin> pins = cache.stored(content)

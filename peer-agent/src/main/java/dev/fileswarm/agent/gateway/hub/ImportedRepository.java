@@ -43,13 +43,18 @@ final class ImportedRepository extends Repository {
     }
 
     private Optional<Revision> imported(ArtifactVersion version) {
-        return Provenance.of(version, repository).map(provenance -> Revision.imported(version, provenance));
+        return provenanceOf(version).map(provenance -> Revision.imported(version, provenance));
     }
 
     private Optional<Revision> pinned(ArtifactVersion version, String commit) {
-        return Provenance.of(version, repository)
+        return provenanceOf(version)
                 .filter(provenance -> provenance.commit().equals(commit))
                 .map(provenance -> Revision.pinned(version, provenance));
+    }
+
+    /** Trust in a member does not extend to its writers. */
+    private Optional<Provenance> provenanceOf(ArtifactVersion version) {
+        return version.pushedBy().equals(version.owner()) ? Provenance.of(version, repository) : Optional.empty();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.gateway.hub;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.hub.HubRepository;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,7 +48,8 @@ final class RevisionCache {
             remove(key);
             throw e;
         } catch (AgentException e) {
-            if (known == null || e.kind() != AgentException.Kind.FAILED) throw e;
+            if (e.is(ErrorCode.ROLLOUT_HALTED)) remove(key);
+            if (known == null || e.kind() != AgentException.Kind.FAILED || e.is(ErrorCode.ROLLOUT_HALTED)) throw e;
             put(key, known.revision(), RETRY_AFTER);
             return known.revision();
         }
