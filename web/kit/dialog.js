@@ -43,7 +43,7 @@ export function Dialog({ title, onClose, onSubmit, actions, wide = false, childr
   }
 
   return html`
-    <dialog ref=${dialog} class=${wide ? 'wide' : undefined} aria-labelledby=${titleId} onCancel=${onClose}>
+    <dialog ref=${dialog} class=${wide ? 'wide' : undefined} aria-labelledby=${titleId} onCancel=${onClose} onClick=${contain} onKeyDown=${contain}>
       <form onSubmit=${submit}>
         <h2 id=${titleId} class="wrap">${title}</h2>
         <div class="dialog-body stack">${children}</div>
@@ -85,4 +85,13 @@ export function Confirmation() {
       <div class="wrap">${question.text}</div>
     <//>
   `;
+}
+
+/**
+ * Keeps an event from the component that renders the dialog, which may be a table's row.
+ *
+ * @param {Event} event
+ */
+function contain(event) {
+  event.stopPropagation();
 }

@@ -236,9 +236,9 @@ final class Browser implements AutoCloseable {
         loadAxe();
         for (int width : List.of(390, 1440)) {
             resize(width, 900);
-            assertThat(run("return document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+            assertThat((Long) run("return document.documentElement.scrollWidth - document.documentElement.clientWidth"))
                     .as("pixels by which %s scrolls sideways at a width of %d", name, width)
-                    .isEqualTo(0L);
+                    .isNotPositive();
             for (Theme theme : List.of(Theme.DARK, Theme.LIGHT)) {
                 useTheme(theme);
                 String variant = name + "-" + width + "-" + theme;
