@@ -30,6 +30,7 @@ import dev.fileswarm.agent.serve.Library;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.DiskProblems;
@@ -131,6 +132,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final Gateways gateways;
     private final People people;
     private final BanList bans;
+    private final Monitor monitor;
     private final ExtraAddresses extraAddresses;
     private final DuplicateIdentity duplicate;
 
@@ -218,6 +220,7 @@ public final class Agent implements AgentService, AutoCloseable {
             people.forwardEventsTo(subscriptions);
             this.gateways = open(new Gateways(
                     settings, new Gateways.Parts(tracker, people, artifacts, library, holdings, transfers)));
+            this.monitor = new Monitor(tracker, people, library, pool, jobs, gateways, told, store);
             serveLeft();
             recheckLater(open(Timers.start("recheck shared files")), this::recheckFiles);
             recheckLater(open(Timers.start("recheck shared trees")), this::recheckTrees);
@@ -247,6 +250,11 @@ public final class Agent implements AgentService, AutoCloseable {
     /** The TCP port that peers reach it at. */
     public int tcpPort() {
         return listener.port();
+    }
+
+    /** Live details for the web page. */
+    public AgentMonitor monitor() {
+        return monitor;
     }
 
     /** Whether the tracker has answered, and was there when it was last asked. */

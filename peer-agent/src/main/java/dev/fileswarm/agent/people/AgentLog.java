@@ -42,6 +42,10 @@ public final class AgentLog implements PoolListener {
         names = newNames;
     }
 
+    public String nameOf(ContentId content) {
+        return names.apply(content);
+    }
+
     /** Where notices are kept from now on. */
     void keepIn(Notices newNotices) {
         notices = newNotices;

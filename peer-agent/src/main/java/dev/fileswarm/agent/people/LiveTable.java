@@ -25,6 +25,7 @@ final class LiveTable {
     private final TreeMap<PeerName, PeerInfo> online = new TreeMap<>(); // guarded by this
     private final TreeMap<Key, Offer> offers = new TreeMap<>(Key.ORDER); // guarded by this
     private boolean isKnown; // guarded by this
+    private long revision; // guarded by this
 
     private record Key(String file, String owner, String content) {
         static final Comparator<Key> ORDER = Comparator.comparing((Key key) -> key.file.toLowerCase(Locale.ROOT))
@@ -49,6 +50,11 @@ final class LiveTable {
     /** Whether the tracker's lists were ever read. */
     synchronized boolean isKnown() {
         return isKnown;
+    }
+
+    /** Counts the changes. */
+    synchronized long revision() {
+        return revision;
     }
 
     synchronized List<FileRow> rows() {
@@ -87,6 +93,7 @@ final class LiveTable {
     }
 
     synchronized Optional<Notice> cameOnline(PeerInfo peer) {
+        revision++;
         boolean isNew = online.put(peer.name(), peer) == null;
         return isNew && !isSelf(peer.name())
                 ? Optional.of(new Notice.PeerCame(peer.name().value()))
@@ -94,6 +101,7 @@ final class LiveTable {
     }
 
     synchronized Optional<Notice> wentOffline(PeerName name) {
+        revision++;
         PeerInfo gone = online.remove(name);
         return gone != null && !isSelf(name)
                 ? Optional.of(new Notice.PeerWent(gone.name().value()))
@@ -101,6 +109,7 @@ final class LiveTable {
     }
 
     synchronized Optional<Notice> changed(FeedEvent.OffersChanged change) {
+        revision++;
         Changes changes = new Changes();
         for (FeedEvent.OfferKey key : change.removed()) {
             Offer gone = offers.remove(Key.of(key));
@@ -114,6 +123,7 @@ final class LiveTable {
 
     /** The whole lists were read anew. @return what is news; nothing the first time */
     synchronized List<Notice> replace(List<PeerInfo> peers, List<Offer> listed) {
+        revision++;
         Map<PeerName, PeerInfo> before = new TreeMap<>(online);
         Map<Key, Offer> offeredBefore = new TreeMap<>(offers);
         online.clear();

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Blocked;
 import dev.fileswarm.agent.service.BroadcastReport;
+import dev.fileswarm.agent.service.ChatMessage;
 import dev.fileswarm.agent.service.FileTable;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
@@ -45,6 +46,8 @@ public final class People implements PeopleService, AutoCloseable {
     private final TrackerClient client;
     private final PeopleClient tracker;
     private final Notices notices;
+    private final ChatHistory history;
+    private final LiveTable liveTable;
     private final BlockList blocks;
     private final TableKeeper table;
     private final PrivateTalks talks;
@@ -61,9 +64,10 @@ public final class People implements PeopleService, AutoCloseable {
         this.tracker = client.people();
         this.notices = new Notices(catalogue, clock);
         told.keepIn(notices);
+        this.history = new ChatHistory(self, catalogue, notices, clock);
         this.blocks = new BlockList(catalogue, tracker, self, clock);
         TableFile file = new TableFile(home.resolve(TableFile.FILE_NAME));
-        LiveTable liveTable = new LiveTable(self);
+        this.liveTable = new LiveTable(self);
         this.table = new TableKeeper(client, liveTable, file, told::tell, clock);
         this.talks = new PrivateTalks(self, tracker, liveTable, blocks, told);
         this.inbox = new InboxKeeper(tracker, catalogue, notices, told, blocks);
@@ -73,6 +77,24 @@ public final class People implements PeopleService, AutoCloseable {
     /** Decides who is served here. */
     public BlockList blockList() {
         return blocks;
+    }
+
+    public ChatHistory history() {
+        return history;
+    }
+
+    /** Changes whenever {@link #table} does. */
+    public long tableRevision() {
+        return liveTable.revision();
+    }
+
+    /** Whether the tracker has more offers than {@link #table} keeps. */
+    public boolean isTableTruncated() {
+        return table.isTruncated();
+    }
+
+    public List<String> online() {
+        return liveTable.online();
     }
 
     /** What links tell. */
@@ -147,7 +169,7 @@ public final class People implements PeopleService, AutoCloseable {
 
     @Override
     public void markRead(List<Long> numbers) {
-        notices.markRead(numbers);
+        history.markRead(numbers);
         inbox.wake();
     }
 
@@ -167,6 +189,7 @@ public final class People implements PeopleService, AutoCloseable {
             tracker.send(id, peer, text);
             return null;
         });
+        history.addSent(peer.lowerCase(), text, /* isPrivate= */ false);
     }
 
     @Override
@@ -174,6 +197,7 @@ public final class People implements PeopleService, AutoCloseable {
         requireText(text);
         String id = UUID.randomUUID().toString();
         BroadcastAnswer answer = ask(() -> tracker.broadcast(id, text));
+        history.addSent(ChatMessage.EVERYONE, text, /* isPrivate= */ false);
         return new BroadcastReport(answer.recipients(), answer.withheld());
     }
 
@@ -202,6 +226,7 @@ public final class People implements PeopleService, AutoCloseable {
         PeerName peer = name(name);
         requireText(text);
         talks.say(peer, text);
+        history.addSent(peer.lowerCase(), text, /* isPrivate= */ true);
     }
 
     @Override

@@ -63,6 +63,7 @@ final class TableKeeper implements AutoCloseable {
     private volatile boolean isReadPutOff;
 
     private volatile boolean isCurrent;
+    private volatile boolean isTruncated;
     private volatile Instant seenAt;
 
     /** Changes of the table that events told of, and how often their stream ended; by the feed's thread alone. */
@@ -102,6 +103,10 @@ final class TableKeeper implements AutoCloseable {
 
     FileTable table() {
         return new FileTable(table.rows(), table.online(), seenAt, isCurrent && !mustRead && !isReadPutOff);
+    }
+
+    boolean isTruncated() {
+        return isTruncated;
     }
 
     /** Who offered the content, as the tracker last told: this agent, or one before it, which has left that in the file. */
@@ -209,6 +214,7 @@ final class TableKeeper implements AutoCloseable {
             List<PeerInfo> peers = Page.first(MAX_ENTRIES, after -> tracker.peers(true, null, after, Page.MAX_LIMIT));
             List<Offer> offers =
                     Page.first(MAX_ENTRIES, after -> tracker.offers(OfferFilter.ALL, after, Page.MAX_LIMIT));
+            isTruncated = offers.size() >= MAX_ENTRIES;
             table.replace(peers, offers).forEach(notices);
             seenAt = askedAt;
             isDirty = true;

@@ -148,6 +148,10 @@ public final class PeerPool implements AutoCloseable {
         return List.copyOf(table.all());
     }
 
+    public List<ActiveUpload> uploads() {
+        return ledger.active();
+    }
+
     /** What was sent of contents, to everybody. */
     public long uploadedBytes() {
         return ledger.bytes();

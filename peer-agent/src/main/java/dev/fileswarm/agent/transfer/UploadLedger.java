@@ -146,6 +146,16 @@ final class UploadLedger {
         finish((key, _) -> key.equals(new Key(peer, content)), why);
     }
 
+    synchronized List<ActiveUpload> active() {
+        List<ActiveUpload> active = new ArrayList<>();
+        running.forEach((key, upload) -> active.add(new ActiveUpload(
+                key.peer(),
+                key.content(),
+                Carried.of(upload.tcpBytes, upload.udpBytes, null),
+                Duration.ofNanos(clock.nanos() - upload.startNanos))));
+        return active;
+    }
+
     /** What was sent since the agent started, to everybody. */
     synchronized long bytes() {
         return finishedBytes

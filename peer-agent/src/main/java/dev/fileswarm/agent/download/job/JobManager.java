@@ -70,6 +70,11 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         table.restore();
     }
 
+    /** Returns the requests of all listed downloads. */
+    public List<FetchRequest> requests() {
+        return table.all().stream().map(Job::request).toList();
+    }
+
     public int countRunning() {
         return (int) table.all().stream()
                 .filter(job -> job.state() == JobState.RUNNING)

@@ -1,0 +1,51 @@
+package dev.fileswarm.agent.service;
+
+import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.ContentId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What a user interface in the agent's own process needs beyond {@link AgentService}: live details that no command prints.
+ * Thread-safe.
+ */
+@NullMarked
+public interface AgentMonitor {
+    boolean isGatewayRunning();
+
+    /** Returns a number that changes whenever {@link PeopleService#table} does. */
+    long tableRevision();
+
+    /** Whether the tracker has more offers than {@link PeopleService#table} keeps. */
+    boolean isTableTruncated();
+
+    List<String> onlinePeers();
+
+    /** Returns the latest version of every artifact, for display: the signatures are not checked. */
+    List<ArtifactVersion> artifacts() throws AgentException;
+
+    /** Asks the tracker how many online peers hold all of a content. */
+    int completeCopies(ContentId content) throws AgentException;
+
+    /** Returns the version that each listed download of a tree fetches, such as {@code anna/model:v7}, by its target's path. */
+    Map<String, String> treeDownloads();
+
+    /** Returns the verified chunks of a content on this machine. */
+    ChunkSet heldChunks(ContentId content);
+
+    /** Returns how a peer is sending a content right now; empty if it is not linked. */
+    Optional<Transports> transports(String peer, ContentId content);
+
+    List<Upload> uploads();
+
+    List<ServedTree> servedTrees() throws IOException;
+
+    /** Returns the read and unread messages of all conversations, oldest first. */
+    List<ChatMessage> messages();
+
+    /** Deletes one conversation, named as in {@link ChatMessage#conversation}. */
+    void deleteConversation(String conversation);
+}

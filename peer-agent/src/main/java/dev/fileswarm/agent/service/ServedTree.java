@@ -1,0 +1,13 @@
+package dev.fileswarm.agent.service;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A copy of an artifact's version that this peer serves.
+ *
+ * @param reference such as {@code anna/model:v7}
+ * @param origin pushed, snapshot or downloaded
+ * @param isComplete false if only a part of the tree was downloaded
+ */
+@NullMarked
+public record ServedTree(String reference, String origin, String body, String path, boolean isComplete) {}
