@@ -1,90 +1,235 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** A person who does everything in the browser, with somebody at a terminal as the other side. */
+/** Pete does everything on the agent's page, and Paula is at a terminal. One browser goes through every view. */
 @ExtendWith(SharedTracker.class)
 class PageTest {
+    private static final String FILM =
+            "paula's <b>film 東京物語 – Директорская версия with a very long name (restored).mkv";
+    private static final String ROW = "[role=row]";
+
     @TempDir
     Path folder;
+
+    private final SoftAssertions looks = new SoftAssertions();
+
+    private Network network;
+    private Fileswarm paula;
+    private Fileswarm pete;
+    private Browser browser;
+    private Path into;
 
     @Test
     void a_person_finds_fetches_offers_and_talks_on_the_page(Tracker tracker) throws IOException {
         Browser.require();
-        try (Network network = Network.join(tracker, folder)) {
-            Fileswarm paula = network.home("paula");
-            Fileswarm pete = network.home("pete");
-            Path film = network.file("film <b>one.mkv", 3_000_000, 1);
-            Path notes = network.file("notes.txt", 2_000, 2);
-            Path into = network.folder("into");
-            paula.run("register", "paula").expect(0);
+        try (Network joined = Network.join(tracker, folder);
+                Browser started = Browser.start(folder.resolve("browser"))) {
+            network = joined;
+            browser = started;
+            paula = network.home("paula");
+            pete = network.home("pete");
+            into = network.folder("into");
             pete.run("register", "pete").expect(0);
-            paula.run("offer", film.toString()).expect(0);
-            String link = pete.run("page", "--no-browser").expect(0).out().strip();
+            Running gateway = pete.start("gateway", "--port", "0");
+            network.peer("paula");
+            gateway.await("is online");
+            browser.open(pete.run("page", "--no-browser").expect(0).out().strip());
 
-            try (Browser browser = Browser.start(folder.resolve("browser"))) {
-                browser.open(link);
-                browser.await("#standing", "pete, connected");
+            chooseFolderAndLimit();
+            downloadFile();
+            downloadPartOfArtifact();
+            share();
+            subscribe();
+            talk();
+            assertThat(browser.consoleErrors()).isEmpty();
 
-                fetch(browser, film.getFileName().toString(), into);
-                browser.click("nav a[href='#downloads']");
-                browser.await("#downloads li", "in " + into);
-                assertThat(into.resolve(film.getFileName())).hasSameBinaryContentAs(film);
-
-                offer(browser, notes);
-                assertThat(paula.run("search", "notes").expect(0).out()).contains("notes.txt", "pete");
-
-                talk(browser, paula);
-                String news = "";
-                for (int tries = 0; !news.contains("pete: got it") && tries < 100; tries++)
-                    news += paula.run("inbox").expect(0).out();
-                assertThat(news).contains("pete: got it");
-
-                pete.run("stop").expect(0);
-                browser.await(".gone", "\"fileswarm page\" starts it again");
-            }
+            pete.run("stop").expect(0);
+            browser.await("body", "The agent is not running");
+            looks.assertAll();
         }
     }
 
-    private static void fetch(Browser browser, String name, Path into) {
-        browser.click("#find [name=change]");
-        WebElement path = browser.await("dialog input");
-        path.clear();
-        path.sendKeys(into.toString(), Keys.ENTER);
-        browser.click("dialog menu button", "Here");
-        browser.await("#find output", into.toString());
-        browser.await("#find form input").sendKeys("film", Keys.ENTER);
-        browser.await("#find li b", name);
-        browser.click("#find li button", "Get");
+    private void chooseFolderAndLimit() throws IOException {
+        browser.click("nav a", "Settings");
+        browser.click(".download-folder");
+        pick(into);
+        browser.click("dialog button", "Use this folder");
+        browser.await("input[name=downBytesPerSecond]").sendKeys("0.2", Keys.ENTER);
+        browser.await("body", "Limits saved");
+
+        browser.reload();
+        browser.await(".download-folder", into.toString());
+        assertThat(Files.readString(folder.resolve("pete/config.toml"))).contains("limit-down = \"200KB/s\"");
+        checkLook("agent-settings");
     }
 
-    private static void offer(Browser browser, Path file) throws IOException {
-        assertThat(Files.size(file)).isPositive();
-        browser.click("nav a[href='#sharing']");
-        browser.click("#sharing [name=offer]");
-        WebElement path = browser.await("dialog input");
-        path.clear();
-        path.sendKeys(file.getParent().toString(), Keys.ENTER);
-        browser.click("dialog input[aria-label='" + file.getFileName() + "']");
-        browser.click("dialog menu button", "Offer");
-        browser.await("#sharing li", file.getFileName().toString());
+    private void downloadFile() throws IOException {
+        Path film = network.file(FILM, 40_000_000, 1);
+        paula.run("offer", film.toString()).expect(0);
+        browser.click("nav a", "Browse");
+        browser.await("input[type=search]").sendKeys("paula");
+        browser.await(ROW, FILM);
+        browser.click("button[aria-label='Create link']");
+        browser.await("dialog code", "http://127.0.0.1:");
+        browser.confirm("Close");
+        browser.click("button[aria-label^='Download paula']");
+        browser.await(ROW, "Downloading");
+        checkLook("agent-browse");
+
+        browser.click("nav a", "Transfers");
+        browser.await(ROW, "Downloading");
+        checkLook("agent-transfers");
+        browser.click("button[aria-label^=Pause]");
+        browser.await(ROW, "Paused");
+        browser.click(ROW + " a", FILM);
+        browser.click(".notice button", "Resume");
+        browser.await(ROW, "paula");
+        browser.await(".notice", "Your download limit");
+        checkLook("agent-download");
+        browser.click(".notice button", "Remove the limit");
+        browser.await("main", "Finished");
+        assertThat(into.resolve(FILM)).hasSameBinaryContentAs(film);
     }
 
-    private static void talk(Browser browser, Fileswarm paula) {
-        paula.run("message", "pete", "have you <i>seen</i> it?").expect(0);
-        browser.click("nav a[href='#people']");
-        browser.await("#people .log li", "paula: have you <i>seen</i> it?");
-        browser.click("#people .names button", "paula");
-        browser.await("#people form input").sendKeys("got it", Keys.ENTER);
-        browser.await("#people .log li", "to paula: got it");
+    private void downloadPartOfArtifact() throws IOException {
+        network.file("model/weights/shard-1.bin", 50_000, 2);
+        network.file("model/weights/شظية-2.bin", 50_000, 2);
+        Path model = network.file("model/config.json", 100, 2).getParent();
+        paula.run("push", model.toString(), "page-model", "--snapshot").expect(0);
+        Path changed = network.file("model/weights/shard-1.bin", 60_000, 3);
+        paula.run("push", model.toString(), "page-model", "-m", "Retrain <i>one</i> shard")
+                .expect(0);
+
+        browser.click("nav a", "Browse");
+        browser.await("input[type=search]").sendKeys("page-model");
+        browser.click(ROW + " a", "page-model");
+        browser.click("main a", "Changes");
+        assertThat(browser.await(ROW, "weights/shard-1.bin").getText()).contains("Changed");
+        checkLook("agent-changes");
+        browser.click("main a", "Versions");
+        browser.await(ROW, "Retrain <i>one</i> shard");
+        checkLook("agent-versions");
+
+        browser.click("main a", "Files");
+        browser.click(ROW + " a", "weights");
+        browser.reload();
+        browser.await(ROW, "shard-1.bin").sendKeys(Keys.SPACE);
+        checkLook("agent-tree");
+        browser.click("button", "Download 1 selected");
+        browser.await("main", "Partly here");
+        assertThat(into.resolve("page-model/weights/shard-1.bin")).hasSameBinaryContentAs(changed);
+        assertThat(into.resolve("page-model/config.json")).doesNotExist();
+    }
+
+    private void share() throws IOException {
+        Path notes = network.file("outbox/petes-notes.txt", 2_000, 4);
+        network.file("outbox/plan.txt", 1_000, 4);
+        browser.click("nav a", "Sharing");
+        browser.click("button", "Offer files");
+        pick(notes.getParent());
+        select("petes-notes.txt");
+        checkLook("agent-picker");
+        browser.click("dialog button", "Offer 1 selected");
+        browser.click("dialog button", "Done");
+
+        browser.click("button", "Push a folder");
+        pick(notes.getParent());
+        browser.click("dialog button", "Choose this folder");
+        browser.await("dialog input[name=message]").sendKeys("First", Keys.ENTER);
+        browser.await("dialog", "Pushed pete/outbox:v1");
+        browser.click("dialog button", "Done");
+        browser.await(ROW, "pete/outbox:v1");
+        assertThat(browser.await(ROW, FILM).getText()).contains("Downloaded");
+        checkLook("agent-sharing");
+
+        paula.run("get", "petes-notes.txt", "--into", network.folder("paulas").toString())
+                .expect(0);
+        browser.click("button[aria-label='Stop sharing petes-notes.txt']");
+        browser.confirm("Stop sharing");
+        browser.awaitGone(ROW, "Offered");
+
+        browser.click("nav a", "Transfers");
+        browser.click("main a", "Uploads");
+        assertThat(browser.await(ROW, "petes-notes.txt").getText()).contains("paula");
+        checkLook("agent-uploads");
+    }
+
+    private void subscribe() throws IOException {
+        Path target = folder.resolve("followed");
+        browser.click("nav a", "Sharing");
+        browser.click("main a", "Subscriptions");
+        browser.click("button", "Subscribe");
+        browser.await("dialog input[name=reference]").sendKeys("paula/page-model");
+        replaceText(browser.await("dialog input[name=folder]"), target.toString());
+        browser.await(ROW, "paula/page-model");
+        await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(target.resolve("current/config.json")));
+        checkLook("agent-subscriptions");
+        browser.click("button[aria-label^=Unsubscribe]");
+        browser.confirm("Unsubscribe");
+        browser.await("main", "No subscriptions");
+    }
+
+    private void talk() {
+        paula.run("message", "pete", "have you <i>seen</i> it? 見ましたか").expect(0);
+        browser.click("nav a", "People");
+        browser.click(".contacts a", "1 new");
+        browser.await(".composer input").sendKeys("got it", Keys.ENTER);
+        browser.await(".message.is-own", "got it");
+        browser.awaitGone(".contacts a", "1 new");
+        browser.click("button", "Open private link");
+        browser.await(".contacts a", "Private");
+        browser.await(".composer input").sendKeys("between us", Keys.ENTER);
+        browser.await(".message.is-own", "between us");
+        assertThat(paula.run("inbox").expect(0).out()).contains("pete: got it", "pete (private): between us");
+
+        browser.reload();
+        browser.await(".message", "have you <i>seen</i> it?");
+        browser.await(".message.is-own", "got it");
+        checkLook("agent-people");
+
+        browser.click("button", "Close private link");
+        browser.awaitGone(".contacts a", "Private");
+        browser.await(".composer input").sendKeys("still there?", Keys.ENTER);
+        browser.await("dialog", "Send through the tracker?");
+        browser.click("dialog button", "Cancel");
+        browser.click("button", "Block");
+        browser.confirm("Block");
+        browser.await(".contacts a", "Blocked");
+        assertThat(paula.run("message", "pete", "hello?").status()).isNotZero();
+
+        browser.click("main a", "Activity");
+        browser.await(".activity li", "petes-notes.txt");
+        checkLook("agent-activity");
+    }
+
+    /** Defers a failure, so that one run reports the faults of every view. */
+    private void checkLook(String view) {
+        looks.check(() -> browser.assertPresentable(view));
+    }
+
+    /** Opens a folder in the picker. */
+    private void pick(Path path) {
+        replaceText(browser.await("dialog input[aria-label=Folder]"), path.toString());
+    }
+
+    private void select(String name) {
+        browser.click(browser.await(ROW, name), "input[type=checkbox]");
+    }
+
+    private static void replaceText(WebElement input, String text) {
+        input.sendKeys(Keys.chord(Keys.CONTROL, "a"), text, Keys.ENTER);
     }
 }

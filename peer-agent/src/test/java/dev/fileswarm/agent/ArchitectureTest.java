@@ -181,7 +181,7 @@ class ArchitectureTest {
                     "gateway.hub", Set.of("gateway", "hub", "artifact", "tree", "service", "tracker", "model", "time")),
             Map.entry("gateway", Set.of("gateway.cache", "artifact", "tree", "service", "store", "tracker", "model")),
             Map.entry("localapi", Set.of("service", "daemon", "store")),
-            Map.entry("page", Set.of("localapi", "service", "time")),
+            Map.entry("page", Set.of("localapi", "service", "tree.scan", "tree", "store", "model", "time")),
             Map.entry("shell", Set.of()),
             Map.entry("demo", Set.of("tree.scan", "store", "localapi", "service", "model")),
             Map.entry("cli.process", Set.of("service", "store")),

@@ -33,20 +33,19 @@ public final class AccessCheck {
         }
         boolean isOpenToAll = !context.path().startsWith(Endpoint.PREFIX)
                 || extensions.stream().anyMatch(extension -> extension.isPublic(context.path()));
-        if (!isOpenToAll && !isKnown(tokenOf(context))) {
-            throw new UnauthorizedResponse("the token is in the home's agent.json");
-        }
+        String shown = tokenOf(context);
+        if (isOpenToAll || MessageDigest.isEqual(bytes(token), bytes(shown))) return;
+        Extension issuer = extensions.stream()
+                .filter(extension -> extension.accepts(shown))
+                .findFirst()
+                .orElseThrow(() -> new UnauthorizedResponse("the token is in the home's agent.json"));
+        if (!issuer.permits(context.path())) throw new ForbiddenResponse("this call is for commands only");
     }
 
     /** What the asker shows; empty for nothing. */
     public static String tokenOf(Context context) {
         String header = context.header("Authorization");
         return header != null && header.startsWith(BEARER) ? header.substring(BEARER.length()) : "";
-    }
-
-    private boolean isKnown(String shown) {
-        return MessageDigest.isEqual(bytes(token), bytes(shown))
-                || extensions.stream().anyMatch(extension -> extension.accepts(shown));
     }
 
     private static byte[] bytes(String text) {

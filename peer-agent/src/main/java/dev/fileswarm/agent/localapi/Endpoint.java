@@ -36,8 +36,8 @@ public final class Endpoint<Q, R> {
         this.response = response;
     }
 
-    /** @param name the path below {@code /api/}, here and in the other factories */
-    static Endpoint<NoBody, Boolean> get(String name) {
+    /** Declares a GET call. The name is the path below {@code /api/}, here and in the other factories. */
+    public static Endpoint<NoBody, Boolean> get(String name) {
         return new Endpoint<>(Method.GET, name, JsonType.NO_BODY, DONE);
     }
 
@@ -45,7 +45,7 @@ public final class Endpoint<Q, R> {
         return new Endpoint<>(Method.POST, name, JsonType.NO_BODY, DONE);
     }
 
-    static <Q> Endpoint<Q, Boolean> post(String name, Class<Q> request) {
+    public static <Q> Endpoint<Q, Boolean> post(String name, Class<Q> request) {
         return new Endpoint<>(Method.POST, name, JsonType.of(request), DONE);
     }
 
@@ -61,12 +61,12 @@ public final class Endpoint<Q, R> {
         return new Endpoint<>(method, name, request, JsonType.listOf(element));
     }
 
-    <E> Streaming<Q, E, R> streaming(Class<E> event) {
+    public <E> Streaming<Q, E, R> streaming(Class<E> event) {
         return new Streaming<>(this, event);
     }
 
     /** An endpoint that sends events, and possibly raw bytes, before its response. A client that disconnects cancels the call. */
-    record Streaming<Q, E, R>(Endpoint<Q, R> endpoint, Class<E> event) {}
+    public record Streaming<Q, E, R>(Endpoint<Q, R> endpoint, Class<E> event) {}
 
     Method method() {
         return method;
@@ -76,7 +76,7 @@ public final class Endpoint<Q, R> {
         return name;
     }
 
-    String path() {
+    public String path() {
         return PREFIX + name;
     }
 

@@ -10,8 +10,11 @@ public interface Extension {
     /** Whether a path below {@code /api/} may be requested without a token. */
     boolean isPublic(String path);
 
-    /** Whether this extension issued the token. Such a token grants access to the whole API. */
+    /** Whether this extension issued the token. */
     boolean accepts(String token);
+
+    /** Whether the tokens of this extension grant access to a path below {@code /api/}. */
+    boolean permits(String path);
 
     /** Whether a client is active, so that the agent must keep running. */
     boolean isInUse();

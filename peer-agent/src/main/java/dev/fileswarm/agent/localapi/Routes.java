@@ -25,17 +25,17 @@ public final class Routes {
     }
 
     /** Implements an endpoint with a request and a response. */
-    interface Operation<Q, R> {
+    public interface Operation<Q, R> {
         R call(Q request) throws AgentException, IOException, InterruptedException;
     }
 
     /** Implements an endpoint that only reports success. */
-    interface Action<Q> {
+    public interface Action<Q> {
         void run(Q request) throws AgentException, IOException, InterruptedException;
     }
 
     /** Implements a streaming endpoint. The calling thread is interrupted when the client disconnects. */
-    interface StreamingOperation<Q, E, R> {
+    public interface StreamingOperation<Q, E, R> {
         R call(Q request, Consumer<E> events, OutputStream data)
                 throws AgentException, IOException, InterruptedException;
     }
@@ -44,7 +44,7 @@ public final class Routes {
         bind(endpoint, LocalCalls.answer(_ -> query.call()));
     }
 
-    <Q, R> void add(Endpoint<Q, R> endpoint, Operation<Q, R> operation) {
+    public <Q, R> void add(Endpoint<Q, R> endpoint, Operation<Q, R> operation) {
         bind(endpoint, LocalCalls.answer(context -> operation.call(LocalCalls.body(context, endpoint.request()))));
     }
 
@@ -55,7 +55,7 @@ public final class Routes {
         });
     }
 
-    <Q, E, R> void addStreaming(Endpoint.Streaming<Q, E, R> streaming, StreamingOperation<Q, E, R> operation) {
+    public <Q, E, R> void addStreaming(Endpoint.Streaming<Q, E, R> streaming, StreamingOperation<Q, E, R> operation) {
         Endpoint<Q, R> endpoint = streaming.endpoint();
         bind(endpoint, context -> {
             Q request = LocalCalls.body(context, endpoint.request());

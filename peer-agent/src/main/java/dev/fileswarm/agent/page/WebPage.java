@@ -1,28 +1,46 @@
 package dev.fileswarm.agent.page;
 
+import dev.fileswarm.agent.localapi.AccessCheck;
 import dev.fileswarm.agent.localapi.Endpoint;
 import dev.fileswarm.agent.localapi.Extension;
 import dev.fileswarm.agent.localapi.LocalApiAddress;
 import dev.fileswarm.agent.localapi.LocalApiClient;
+import dev.fileswarm.agent.localapi.LocalCalls;
 import dev.fileswarm.agent.localapi.NoBody;
 import dev.fileswarm.agent.localapi.Routes;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.time.Clock;
+import io.javalin.http.Context;
+import io.javalin.http.UnauthorizedResponse;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /** The agent's web page, served as an extension of the local API. One instance belongs to one server. */
 @NullMarked
 public final class WebPage implements Extension {
+    /** Exchanges the code of a link for a session's token, so it needs no token itself. */
+    private static final String SESSIONS = "/api/page/sessions";
+
     private static final Endpoint<NoBody, String> NEW_LINK =
             Endpoint.post("page/links").returning(String.class);
 
     private final AgentService agent;
+    private final AgentMonitor monitor;
+    private final Path home;
+    private final LimitStore limits;
     private final PageSessions sessions = new PageSessions(Clock.system());
+    private final Set<String> sessionPaths = ConcurrentHashMap.newKeySet();
 
-    public WebPage(AgentService agent) {
+    public WebPage(AgentService agent, AgentMonitor monitor, Path home, LimitStore limits) {
         this.agent = agent;
+        this.monitor = monitor;
+        this.home = home;
+        this.limits = limits;
     }
 
     /** Asks a running agent for a URL that opens the page once, within the next minutes. */
@@ -33,18 +51,38 @@ public final class WebPage implements Extension {
     @Override
     public void addRoutes(Routes routes) {
         routes.add(NEW_LINK, sessions::link);
-        PageRoutes.add(routes.http(), agent, sessions);
+        routes.http().post(SESSIONS, LocalCalls.answer(this::openSession));
         PageFiles.add(routes.http());
+
+        PageApi api = new PageApi(routes, sessionPaths);
+        PathGuard guard = new PathGuard(home, agent.subscriptions());
+        DownloadFolder downloadFolder = new DownloadFolder(home);
+        new StatusRoutes(agent, monitor, guard, downloadFolder, limits).addTo(api);
+        new BrowseRoutes(agent, monitor, new CopyCounts(monitor::completeCopies, Clock.system())).addTo(api);
+        new TransferRoutes(agent, monitor, guard).addTo(api);
+        new SharingRoutes(agent, monitor, guard).addTo(api);
+        new SubscriptionRoutes(agent.subscriptions(), guard).addTo(api);
+        new PeopleRoutes(agent.people(), monitor).addTo(api);
+    }
+
+    private String openSession(Context context) {
+        return sessions.open(LocalCalls.body(context, String.class), AccessCheck.tokenOf(context))
+                .orElseThrow(() -> new UnauthorizedResponse("this link has expired or was already used"));
     }
 
     @Override
     public boolean isPublic(String path) {
-        return path.equals(PageRoutes.SESSIONS);
+        return path.equals(SESSIONS);
     }
 
     @Override
     public boolean accepts(String token) {
         return sessions.isOpen(token);
+    }
+
+    @Override
+    public boolean permits(String path) {
+        return sessionPaths.contains(path);
     }
 
     @Override

@@ -3,6 +3,6 @@
  * extension of the local API.
  *
  * <p>Must not know the command line, and opens no socket. It sees the agent only through the interfaces of
- * {@code service}.
+ * {@code service}. A session may call only the routes that are added to {@code PageApi}.
  */
 package dev.fileswarm.agent.page;

@@ -22,19 +22,19 @@ import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** A publisher and a receiver of trees: real agents on loopback, at a fake tracker. */
-final class TreeAgents implements AutoCloseable {
+public final class TreeAgents implements AutoCloseable {
     static final AgentListener NOBODY = _ -> {};
 
-    final FakeTracker tracker = FakeTracker.start();
+    public final FakeTracker tracker = FakeTracker.start();
     private final Path folder;
     private final Map<String, TestAgent> running = new HashMap<>();
 
-    TreeAgents(Path folder) throws IOException {
+    public TreeAgents(Path folder) throws IOException {
         this.folder = folder;
     }
 
     /** Returns the agent of a peer, which is started unless it runs. */
-    Agent agent(String name) throws Exception {
+    public Agent agent(String name) throws Exception {
         if (!running.containsKey(name)) running.put(name, TestAgent.start(home(name), name, tracker.url()));
         return running.get(name).agent;
     }
@@ -43,16 +43,16 @@ final class TreeAgents implements AutoCloseable {
         return running.get(name);
     }
 
-    Path home(String name) {
+    public Path home(String name) {
         return folder.resolve("homes").resolve(name);
     }
 
-    void stop(String name) {
+    public void stop(String name) {
         running.remove(name).close();
     }
 
     /** Pushes as anna, and waits until the tracker knows that she holds it. */
-    PushReport push(Path source, String name) throws Exception {
+    public PushReport push(Path source, String name) throws Exception {
         return push(new PushRequest(source.toString(), name, "", List.of(), LinkPolicy.INSIDE_ONLY, false, false));
     }
 

@@ -1,146 +1,229 @@
 package dev.fileswarm.agent.page;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.localapi.LocalApi;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
+import dev.fileswarm.agent.daemon.TreeAgents;
 import dev.fileswarm.agent.localapi.LocalApiClient;
-import dev.fileswarm.agent.localapi.ScriptedAgent;
+import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.SearchRequest;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.service.SubscriptionsService;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
-/** What a browser may ask, and what others in its place may not. */
+/** What a browser may ask of the agent, and what it may not. */
 class PageRoutesTest {
-    private final HttpClient browser = HttpClient.newHttpClient();
+    private static final String CONTENT = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad-3";
 
     @TempDir
-    Path home;
+    static Path folder;
 
-    private LocalApi api;
-    private LocalApiAddress address;
+    private static TreeAgents agents;
+    private static Path home;
+
+    private OpenPage page;
+
+    @BeforeAll
+    static void startAgent() throws Exception {
+        agents = new TreeAgents(folder);
+        home = agents.home("anna");
+    }
+
+    @AfterAll
+    static void stopAgent() {
+        agents.close();
+    }
 
     @BeforeEach
-    void start() throws IOException {
-        Path file = home.resolve(LocalApiAddress.FILE_NAME);
-        ScriptedAgent agent = new ScriptedAgent();
-        api = LocalApi.start(agent, file, new WebPage(agent));
-        address = LocalApiAddress.read(file).orElseThrow();
+    void openPage() throws Exception {
+        page = new OpenPage(agents.agent("anna"), home);
     }
 
     @AfterEach
-    void stop() {
-        api.close();
-        browser.close();
+    void closePage() {
+        page.close();
     }
 
     @Test
     void the_page_is_there_for_all_and_runs_no_scripts_but_its_own() throws Exception {
-        HttpResponse<String> page = send(request("/"));
+        HttpResponse<byte[]> index = page.send(page.request("/"));
 
-        assertThat(page.statusCode()).isEqualTo(200);
-        assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
-                .contains("default-src 'none'", "script-src 'self'", "frame-ancestors 'none'");
-        assertThat(page.body()).contains("/page/page.js").doesNotContain("<script>");
-        assertThat(send(request("/page/page.js")).headers().firstValue("Content-Type"))
-                .contains("text/javascript; charset=utf-8");
+        assertThat(index.statusCode()).isEqualTo(200);
+        assertThat(index.headers().firstValue("Content-Security-Policy").orElseThrow())
+                .contains("default-src 'none'", "script-src 'self';", "frame-ancestors 'none'");
+        assertThat(new String(index.body(), UTF_8)).contains("/page/page.js").doesNotContain("<script>");
+        for (String script : List.of("/page/page.js", "/page/agent/api.js", "/kit/preact.js")) {
+            assertThat(page.send(page.request(script)).headers().firstValue("Content-Type"))
+                    .as(script)
+                    .contains("text/javascript; charset=utf-8");
+        }
     }
 
     @Test
     void nothing_but_the_page_s_files_can_be_had() throws Exception {
-        for (String path : new String[] {"/page/LocalApi.class", "/page/..%2fpage.js", "/page/gone.js", "/logback.xml"})
-            assertThat(send(request(path)).statusCode()).as(path).isGreaterThanOrEqualTo(400);
+        for (String path : List.of(
+                "/page/WebPage.class",
+                "/page/..%2fpage/page.js",
+                "/kit/..%2fkit/preact.js",
+                "/page/gone.js",
+                "/logback.xml")) {
+            assertThat(status(page.request(path))).as(path).isBetween(400, 499);
+        }
     }
 
     @Test
     void a_link_opens_a_session_once() throws Exception {
-        String link = WebPage.link(address);
-        assertThat(link).startsWith("http://127.0.0.1:" + api.port() + "/#open=");
-        HttpRequest opening = opening(link).build();
-        String token = result(send(opening)).replace("\"", "");
+        HttpRequest.Builder opening = page.opening();
+        String token = OpenPage.lastPart(page.send(opening)).asString();
+        HttpRequest.Builder now = page.request("/api/page/now").header("Authorization", "Bearer " + token);
 
-        assertThat(send(request("/api/page/now").header("Authorization", "Bearer " + token))
-                        .body())
-                .contains("\"name\":\"anna\"", "\"notices\":[");
-        assertThat(send(opening).statusCode()).isEqualTo(401);
-        assertThat(send(request("/api/page/now").header("Authorization", "Bearer " + token))
-                        .statusCode())
-                .as("after somebody else has used the link, too")
-                .isEqualTo(401);
+        assertThat(OpenPage.lastPart(page.send(now)).at("/status/name").asString())
+                .isEqualTo("anna");
+        assertThat(status(opening)).isEqualTo(401);
+        assertThat(status(now)).as("after a second use of the link").isEqualTo(401);
+        assertThat(status(page.request("/api/page/now"))).isEqualTo(401);
     }
 
     @Test
     void an_open_page_keeps_the_agent_running() throws Exception {
-        AgentService agent = new LocalApiClient(address).agent();
-        HttpRequest.Builder opening = opening(WebPage.link(address));
-        assertThat(agent.stopUnlessNeeded()).isTrue();
-
-        send(opening);
-
-        assertThat(agent.stopUnlessNeeded()).isFalse();
+        try (OpenPage idle = new OpenPage(agents.agent("idle"), agents.home("idle"))) {
+            AgentService agent = new LocalApiClient(idle.address).agent();
+            assertThat(agent.stopUnlessNeeded()).isTrue();
+            idle.send(idle.opening());
+            assertThat(agent.stopUnlessNeeded()).isFalse();
+        }
     }
 
     @Test
     void a_page_of_another_origin_cannot_use_a_link() throws Exception {
-        HttpRequest.Builder opening = opening(WebPage.link(address));
+        HttpRequest.Builder opening = page.opening();
 
-        assertThat(send(opening.copy().header("Origin", "http://evil.example")).statusCode())
+        assertThat(status(opening.copy().header("Origin", "http://evil.example")))
                 .isEqualTo(403);
-        assertThat(send(opening.copy().header("Origin", "http://127.0.0.1:" + api.port()))
-                        .statusCode())
+        assertThat(status(opening.copy().header("Origin", page.address.origin())))
                 .isEqualTo(200);
     }
 
     @Test
-    void nothing_is_fetched_under_a_name_that_hides_or_into_no_folder() throws Exception {
-        String wanted = "{\"content\":\"id\",\"name\":\"%s\",\"folder\":\"%s\",\"force\":false}";
-        assertThat(begin(wanted.formatted(".bashrc", home))).contains("name-refused");
-        assertThat(begin(wanted.formatted("a.bin", ""))).contains("no-such-folder");
-        assertThat(begin(wanted.formatted("a.bin", home))).contains("\"state\":");
+    void a_session_cannot_call_the_routes_of_commands() throws Exception {
+        for (String route : List.of(
+                "stop", "trackers", "fetches", "streams", "downloads", "trees/remove", "page/links", "page/links/")) {
+            assertThat(status(page.inSession("/api/" + route).POST(OpenPage.json(Map.of()))))
+                    .as(route)
+                    .isEqualTo(403);
+        }
     }
 
-    private String begin(String wanted) throws Exception {
-        String token = result(send(opening(WebPage.link(address)).build())).replace("\"", "");
-        return send(request("/api/page/downloads")
-                        .header("Authorization", "Bearer " + token)
-                        .POST(HttpRequest.BodyPublishers.ofString(wanted)))
-                .body();
+    @Test
+    void nothing_is_fetched_under_a_name_that_hides_or_into_no_folder() throws Exception {
+        assertThat(download(".bashrc", folder).path("code").asString()).isEqualTo("name-refused");
+        assertThat(download("../a.bin", folder).path("code").asString()).isEqualTo("name-refused");
+        assertThat(download("a.bin", Path.of("")).path("code").asString()).isEqualTo("no-such-folder");
+        assertThat(download("a.bin", folder).path("state").asString()).isEqualTo("running");
+    }
+
+    @Test
+    void a_session_cannot_replace_or_share_the_files_of_the_home() throws Exception {
+        Path link = Files.createSymbolicLink(folder.resolve("link"), home);
+
+        assertThat(List.of(
+                        download("config.toml", home),
+                        download("config.toml", link),
+                        download("anna", home.getParent()),
+                        page.post("download-folder", home.resolve("store").toString()),
+                        page.post(
+                                "offers",
+                                Map.of("paths", List.of(link.resolve("key").toString()))),
+                        page.post("pushes", Map.of("path", folder.toString(), "name", "all", "message", ""))))
+                .extracting(failure -> failure.path("code").asString())
+                .containsOnly("not-permitted");
+    }
+
+    @Test
+    void a_session_cannot_set_or_change_a_hook() throws Exception {
+        SubscriptionsService subscriptions = agents.agent("anna").subscriptions();
+        Path served = folder.resolve("served");
+        Subscription hooked = new Subscription("anna/app", served.toString(), 2, null, "./restart.sh", 60, false);
+        Subscription plain = Subscription.of("anna/docs", folder.resolve("docs").toString());
+        Map<String, String> withHook = Map.of("reference", "anna/docs", "folder", plain.folder(), "onUpdate", "true");
+        subscriptions.subscribe(hooked);
+
+        assertThat(status(page.inSession("/api/subscriptions").POST(OpenPage.json(withHook))))
+                .isEqualTo(403);
+        assertThat(page.post("subscriptions", withHook).asBoolean()).isTrue();
+        assertThat(List.of(
+                        page.post("subscriptions", Map.of("reference", "anna/app", "folder", served + "/.")),
+                        page.post("unsubscriptions", served.toString()),
+                        download("restart.sh", served)))
+                .extracting(failure -> failure.path("code").asString())
+                .containsOnly("not-permitted");
+        assertThat(page.post("subscriptions", Map.of("reference", "anna/app", "folder", served + "2"))
+                        .has("code"))
+                .isTrue();
+        assertThat(page.post("unsubscriptions", "anna/app").has("code")).isTrue();
+
+        assertThat(subscriptions.list())
+                .extracting(SubscriptionStatus::subscription)
+                .containsExactlyInAnyOrder(hooked, plain);
+        assertThat(page.get("subscriptions").toString()).contains("anna/app").doesNotContain("restart.sh");
+    }
+
+    @Test
+    void a_request_without_its_fields_is_refused() throws Exception {
+        for (String route :
+                List.of("downloads", "downloads/tree", "downloads/cancel", "tree", "copies", "pushes", "messages")) {
+            assertThat(status(page.inSession("/api/page/" + route).POST(OpenPage.json(Map.of()))))
+                    .as(route)
+                    .isEqualTo(400);
+        }
+    }
+
+    @Test
+    void the_download_folder_is_remembered_and_limits_are_saved() throws Exception {
+        Path chosen = Files.createDirectory(folder.resolve("chosen"));
+        page.post("download-folder", chosen.toString());
+        page.post("limits", Map.of("upBytesPerSecond", 2_000_000));
+
+        assertThat(page.savedLimits).containsExactly(new Limits(2_000_000L, null));
+        assertThat(page.get("now").at("/traffic/upLimit").asLong()).isEqualTo(2_000_000);
+        try (OpenPage next = new OpenPage(agents.agent("anna"), home)) {
+            assertThat(next.get("now").path("downloadFolder").asString()).isEqualTo(chosen.toString());
+        }
     }
 
     @Test
     void files_are_searched_as_in_the_own_process() throws Exception {
-        SearchRequest request = new SearchRequest("words", 7);
-        assertThat(new LocalApiClient(address).agent().search(request)).isEqualTo(new ScriptedAgent().search(request));
+        agents.tracker.addPeer("bob", null, true);
+        agents.tracker.addOffer("abc.txt", "bob", ContentId.parse(CONTENT));
+        SearchRequest request = new SearchRequest("abc", 7);
+
+        assertThat(new LocalApiClient(page.address).agent().search(request))
+                .hasSize(1)
+                .isEqualTo(agents.agent("anna").search(request));
+        assertThat(page.post("search", "abc").at("/0/owner").asString()).isEqualTo("bob");
     }
 
-    private HttpRequest.Builder opening(String link) {
-        String code = link.substring(link.indexOf('=') + 1);
-        return request("/api/page/sessions").POST(HttpRequest.BodyPublishers.ofString("\"" + code + "\""));
+    private JsonNode download(String name, Path into) throws Exception {
+        return page.post(
+                "downloads", Map.of("content", CONTENT, "name", name, "folder", into.toString(), "force", true));
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + api.port() + path));
-    }
-
-    private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        return send(request.build());
-    }
-
-    private HttpResponse<String> send(HttpRequest request) throws Exception {
-        return browser.send(request, HttpResponse.BodyHandlers.ofString());
-    }
-
-    /** Without the head of the only part. */
-    private static String result(HttpResponse<String> answer) {
-        return answer.body().substring(5);
+    private int status(HttpRequest.Builder request) throws Exception {
+        return page.send(request).statusCode();
     }
 }

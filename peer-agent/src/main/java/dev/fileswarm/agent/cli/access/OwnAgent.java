@@ -93,7 +93,8 @@ public final class OwnAgent {
 
     /** Opens the agent to other commands of the home and to the browser. */
     public static LocalApi serve(Agent agent, Home home) throws IOException {
-        return LocalApi.start(agent, home.agentFile(), new WebPage(agent));
+        WebPage page = new WebPage(agent, agent.monitor(), home.folder(), new ConfiguredLimits(home));
+        return LocalApi.start(agent, home.agentFile(), page);
     }
 
     private static PortSettings listening(PortRange range) {

@@ -1,0 +1,38 @@
+package dev.fileswarm.agent.cli.access;
+
+import dev.fileswarm.agent.cli.home.Config;
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.page.LimitStore;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Limits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Saves the limits that are set on the page as {@code limit-up} and {@code limit-down} in the home's settings. */
+@NullMarked
+record ConfiguredLimits(Home home) implements LimitStore {
+    private static final long KILOBYTE = 1_000;
+
+    @Override
+    public void save(Limits limits) throws AgentException, IOException {
+        Map<String, String> changes = new HashMap<>();
+        if (limits.upBytesPerSecond() != null) changes.put("limit-up", format(limits.upBytesPerSecond()));
+        if (limits.downBytesPerSecond() != null) changes.put("limit-down", format(limits.downBytesPerSecond()));
+        if (changes.isEmpty()) return;
+        try {
+            Config.read(home, Path.of(System.getProperty("user.home"))).set(changes);
+        } catch (CommandFailure e) {
+            throw new AgentException(
+                    AgentException.Kind.FAILED, e.code(), e.getMessage(), "check the settings: fileswarm doctor");
+        }
+    }
+
+    private static String format(long bytesPerSecond) {
+        if (bytesPerSecond == 0) return "off";
+        return bytesPerSecond % KILOBYTE == 0 ? bytesPerSecond / KILOBYTE + "KB/s" : bytesPerSecond + "B/s";
+    }
+}

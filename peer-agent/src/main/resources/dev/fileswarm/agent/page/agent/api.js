@@ -1,0 +1,86 @@
+// Calls the page's routes with the token of the session that a link from "fileswarm page" has opened.
+
+import { EVENT, FAILURE, RESULT, readParts } from '/page/agent/parts.js';
+
+// Shared with other tabs. The agent keeps it in memory only, so it is worthless to whatever listens on the port next.
+const TOKEN_KEY = 'token';
+
+/** The agent refused a call. The message says why, and what to try. */
+export class Refusal extends Error {
+  /** @param {{code: string, message: string, advice: ?string}} failure */
+  constructor({ code, message, advice }) {
+    super(sentence(message) + (advice ? ` ${sentence(advice)}` : ''));
+    this.code = code;
+  }
+}
+
+/** The agent does not answer. */
+export class Unreachable extends Error {
+  constructor() {
+    super('The agent is not running.');
+  }
+}
+
+/** The agent does not know this browser's session. */
+export class SignedOut extends Error {
+  constructor() {
+    super('This link has expired or was already used.');
+  }
+}
+
+/**
+ * Turns one of the agent's lower-case texts into a sentence. A leading file name or path keeps its case.
+ *
+ * @param {string} text
+ */
+export function sentence(text) {
+  return text.replace(/^[a-z](?=[a-z]*[ :])/, (letter) => letter.toUpperCase()) + (/[.?]$/.test(text) ? '' : '.');
+}
+
+/** Redeems the code in the URL, if there is one. A failure shows as {@link SignedOut} on the next call. */
+export async function openSession() {
+  const code = new URLSearchParams(location.hash.slice(1)).get('open');
+  if (code === null) return;
+  history.replaceState(null, '', '/');
+  // Redeemed even if this browser has a session, since other users of the machine may have seen the code.
+  const token = await post('sessions', code).catch(() => null);
+  if (token) localStorage.setItem(TOKEN_KEY, token);
+}
+
+/**
+ * @param {string} route
+ * @param {AbortSignal} [signal]
+ */
+export function get(route, signal) {
+  return call(route, { signal });
+}
+
+/**
+ * @param {string} route
+ * @param {unknown} body
+ * @param {{signal?: AbortSignal, onEvent?: (event: any) => void}} [options]
+ */
+export function post(route, body, { signal, onEvent } = {}) {
+  return call(route, { method: 'POST', body: JSON.stringify(body), signal }, onEvent);
+}
+
+/**
+ * @param {string} route
+ * @param {RequestInit} request
+ * @param {(event: any) => void} [onEvent]
+ * @returns {Promise<any>}
+ */
+async function call(route, request, onEvent) {
+  const headers = { Authorization: `Bearer ${localStorage.getItem(TOKEN_KEY)}` };
+  const response = await fetch(`/api/page/${route}`, { ...request, headers }).catch((error) => {
+    throw request.signal?.aborted ? error : new Unreachable();
+  });
+  if (response.status === 401) throw new SignedOut();
+  if (!response.ok || !response.body) throw new Error(`The agent answered ${response.status}: ${await response.text()}`);
+  for await (const { kind, value } of readParts(response.body)) {
+    if (kind === RESULT) return value;
+    if (kind === FAILURE) throw new Refusal(value);
+    if (kind === EVENT) onEvent?.(value);
+  }
+  throw new Unreachable();
+}

@@ -1,0 +1,67 @@
+// The JSON of the page's routes. The Java records of the same names define the fields.
+
+/**
+ * @typedef {object} Now
+ * @property {{name: string, tracker: string, trackerState: string, shares: number, links: number, home: string,
+ *   tcpPort: number, udpPort: ?number}} status
+ * @property {Traffic} traffic
+ * @property {Download[]} downloads
+ * @property {Record<string, string>} treeDownloads
+ * @property {Upload[]} uploads
+ * @property {number} unreadMessages
+ * @property {number} tableRevision
+ * @property {string} downloadFolder
+ * @property {boolean} hasGateway
+ */
+
+/**
+ * @typedef {{upLimit: number, downLimit: number, upBytesPerSecond: number, downBytesPerSecond: number, upBytes: number,
+ *   downBytes: number}} Traffic
+ * @typedef {{tcpBytes: number, udpBytes: number}} Transports
+ * @typedef {{peer: string, bytes: number, bytesPerSecond: number, transports?: ?Transports}} Source
+ * @typedef {{peer: string, name: string, content: string, bytes: number, bytesPerSecond: number,
+ *   transports: ?Transports}} Upload
+ */
+
+/**
+ * @typedef {object} Download
+ * @property {string} name
+ * @property {string} [reference] the version of an artifact; added by the page from `treeDownloads`
+ * @property {string} folder
+ * @property {string} content
+ * @property {'running' | 'paused' | 'failed' | 'partial' | 'finished'} state
+ * @property {number} bytes
+ * @property {number} totalBytes
+ * @property {number} bytesPerSecond
+ * @property {?number} secondsLeft
+ * @property {Source[]} peers
+ * @property {?string} waitingFor
+ * @property {?string} problem
+ * @property {?{size: number, seconds: number, bytes: number, transports: Transports,
+ *   tree?: {reference: string, size: number}}} report
+ */
+
+/**
+ * @typedef {{bound: string, peers: string[], count: number, bytesPerSecond: number, limitBytesPerSecond: number,
+ *   percent: number, seconds: number, why: ?string}} Bound
+ * @typedef {{chunks: number, held: number, cells: number[]}} Pieces
+ * @typedef {{pieces: Pieces, sources: Source[], reusedBytes: number, bounds: Bound[], isTargetTaken: boolean}} Details
+ */
+
+/**
+ * @typedef {{name: string, owner: string, content: string, size: number}} OfferedFile
+ * @typedef {{owner: string, name: string, number: number, body: string, size: number, files: number, time: string,
+ *   message: string, completeCopies: ?number}} Version
+ * @typedef {{name: string, version: number}} Tag
+ * @typedef {{origin: 'offered' | 'pushed' | 'snapshot' | 'downloaded', isTree: boolean, isComplete: boolean, name: string,
+ *   content: string, size: number, path: string}} Served
+ */
+
+/**
+ * @typedef {{id: string, conversation: string, from: string, text: string, sentAt: string, isPrivate: boolean,
+ *   unreadNotice: ?number}} Message
+ * @typedef {{online: string[], privateLinks: {peer: string}[], blocks: {name: string}[], messages: Message[]}} People
+ * @typedef {{number: number, at: string, text: string, notice: any}} Activity
+ */
+
+export {};

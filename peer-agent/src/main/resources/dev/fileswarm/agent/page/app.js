@@ -1,0 +1,121 @@
+// The frame around every view: navigation, rates, and what to do when the agent or the tracker is gone.
+
+import { rate } from '/kit/format.js';
+import { Icon } from '/kit/icon.js';
+import { html } from '/kit/preact.js';
+import { href, useRoute } from '/kit/router.js';
+import { Shell, ViewHeader } from '/kit/shell.js';
+import { Badge, Disconnected, Loading, Notice } from '/kit/status.js';
+import { SignedOut, sentence } from '/page/agent/api.js';
+import { AgentContext, useAgentPolling } from '/page/agent/state.js';
+import { ArtifactView } from '/page/browse/artifact.js';
+import { BrowseView } from '/page/browse/browse.js';
+import { PeopleView } from '/page/people/people.js';
+import { SettingsView } from '/page/settings.js';
+import { SharingView } from '/page/sharing/sharing.js';
+import { DownloadView } from '/page/transfers/download.js';
+import { TransfersView } from '/page/transfers/transfers.js';
+
+/** @import { AgentState } from '/page/agent/state.js' */
+
+const SECTIONS = [
+  { key: 'browse', label: 'Browse', icon: 'search' },
+  { key: 'transfers', label: 'Transfers', icon: 'download' },
+  { key: 'sharing', label: 'Sharing', icon: 'share' },
+  { key: 'people', label: 'People', icon: 'people' },
+  { key: 'settings', label: 'Settings', icon: 'settings' },
+];
+
+export function App() {
+  const { agent, error } = useAgentPolling();
+  const { path } = useRoute();
+  const section = SECTIONS.find(({ key }) => key === path[0])?.key ?? 'browse';
+
+  if (!agent) {
+    return html`<${Shell} name="agent" nav=${[]} banner=${error && html`<${ConnectionLost} error=${error} />`}>
+      <${ViewHeader} title=${error ? 'Not connected' : 'Connecting'} />
+      ${!error && html`<${Loading} what="the agent's state" />`}
+    <//>`;
+  }
+
+  /** @type {Record<string, number>} */
+  const counts = {
+    transfers: agent.downloads.filter((download) => download.state === 'running').length,
+    people: agent.unreadMessages,
+  };
+  const nav = SECTIONS.map(({ key, label, icon }) => ({
+    label,
+    icon,
+    href: href([key]),
+    current: key === section,
+    count: counts[key] || undefined,
+  }));
+  return html`<${AgentContext.Provider} value=${agent}>
+    <${Shell}
+      name=${`agent ${agent.status.name}`}
+      nav=${nav}
+      status=${html`<${Status} agent=${agent} isLost=${Boolean(error)} />`}
+      banner=${banner(agent, error)}
+    >
+      ${viewOf(section, path.slice(1))}
+    <//>
+  <//>`;
+}
+
+/**
+ * @param {string} section
+ * @param {string[]} rest the path below the section
+ */
+function viewOf(section, [first, second]) {
+  switch (section) {
+    case 'transfers':
+      return first === 'download' ? html`<${DownloadView} />` : html`<${TransfersView} tab=${first} />`;
+    case 'sharing':
+      return html`<${SharingView} tab=${first} />`;
+    case 'people':
+      return html`<${PeopleView} tab=${first} peer=${second} />`;
+    case 'settings':
+      return html`<${SettingsView} />`;
+    default:
+      return second ? html`<${ArtifactView} key=${`${first}/${second}`} owner=${first} name=${second} />` : html`<${BrowseView} />`;
+  }
+}
+
+/**
+ * @param {AgentState} agent
+ * @param {?Error} error
+ */
+function banner({ status }, error) {
+  if (error) return html`<${ConnectionLost} error=${error} />`;
+  if (status.trackerState === 'connected') return null;
+  return html`<${Notice} tone="warning" title="Not connected to the tracker">
+    ${sentence(status.trackerState)} Running transfers continue, and the agent keeps trying. If this lasts, run
+    ${' '}<code>fileswarm doctor</code>.
+  <//>`;
+}
+
+/** @param {{error: Error}} props */
+function ConnectionLost({ error }) {
+  return error instanceof SignedOut
+    ? html`<${Disconnected} title="This link has expired or was already used">
+        Run <code>fileswarm page</code> to get a new one.
+      <//>`
+    : html`<${Disconnected} title="The agent is not running">
+        Run <code>fileswarm page</code> to start it and open a new page.
+      <//>`;
+}
+
+/** @param {{agent: AgentState, isLost: boolean}} props */
+function Status({ agent: { status, traffic }, isLost }) {
+  if (isLost) return html`<${Badge} tone="danger">Stopped<//>`;
+  const isOnline = status.trackerState === 'connected';
+  return html`<div class="agent-status">
+    <${Badge} tone=${isOnline ? 'success' : 'warning'}>${isOnline ? 'Online' : 'Offline'}<//>
+    <span class="rate">
+      <${Icon} name="arrow-down" /><span class="visually-hidden">Download</span> ${rate(traffic.downBytesPerSecond)}
+    </span>
+    <span class="rate">
+      <${Icon} name="arrow-up" /><span class="visually-hidden">Upload</span> ${rate(traffic.upBytesPerSecond)}
+    </span>
+  </div>`;
+}

@@ -1,0 +1,195 @@
+// The Browse view: every artifact, and every file that a peer online offers.
+
+import { count, size } from '/kit/format.js';
+import { usePoll } from '/kit/poll.js';
+import { html, useMemo, useState } from '/kit/preact.js';
+import { href, navigate, setParams, useRoute } from '/kit/router.js';
+import { SearchField } from '/kit/search.js';
+import { Card, Tabs, ViewHeader } from '/kit/shell.js';
+import { Empty, Notice } from '/kit/status.js';
+import { Table } from '/kit/table.js';
+import { post } from '/page/agent/api.js';
+import { useArtifacts, useFiles } from '/page/agent/lists.js';
+import { useAgent } from '/page/agent/state.js';
+import { Copies, FileCopies, copiesOf, useCopyCounting } from '/page/browse/copies.js';
+import { HeldContents, LocalState } from '/page/browse/local-state.js';
+import { ShareButtons } from '/page/browse/share.js';
+import { startDownloads } from '/page/browse/start.js';
+import { DownloadFolder } from '/page/download-folder.js';
+import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
+
+/**
+ * @import { OfferedFile, Version } from '/page/agent/types.js'
+ * @import { Wanted } from '/page/browse/start.js'
+ */
+
+/**
+ * An artifact's latest version, or a file with all the peers that offer it under one name.
+ *
+ * @typedef {{key: string, name: string, owners: string[], content: string, size: number, version?: Version}} Row
+ */
+
+const SEARCH_INTERVAL_MILLIS = 30_000;
+
+/** @type {import('/kit/table.js').Column<Row>[]} */
+const COLUMNS = [
+  {
+    key: 'name',
+    label: 'Name',
+    sort: (row) => row.name,
+    render: (row) =>
+      row.version
+        ? html`<${Name} icon="package" text=${row.name} to=${linkTo(row.version)}><span class="muted">v${row.version.number}</span><//>`
+        : html`<${Name} icon="file" text=${row.name} />`,
+  },
+  { key: 'state', label: 'Status', width: '10.5rem', render: (row) => html`<${LocalState} content=${row.content} />` },
+  { key: 'size', label: 'Size', width: '6rem', align: 'end', sort: (row) => row.size, render: (row) => size(row.size) },
+  { key: 'owner', label: 'Owner', width: '8rem', from: 440, sort: (row) => row.owners[0], render: (row) => row.owners.join(', ') },
+  {
+    key: 'copies',
+    label: 'Copies online',
+    width: '8rem',
+    align: 'end',
+    from: 840,
+    sort: (row) => (row.version ? (row.version.completeCopies ?? 0) : copiesOf(row.content, row.owners.length)),
+    render: (row, isNarrow) =>
+      row.version
+        ? html`<${Copies} copies=${row.version.completeCopies} isNarrow=${isNarrow} />`
+        : html`<${FileCopies} content=${row.content} owners=${row.owners.length} isNarrow=${isNarrow} />`,
+  },
+  { key: 'actions', label: 'Actions', width: '7.5rem', actions: true, render: (row, isNarrow) => html`<${RowActions} row=${row} isNarrow=${isNarrow} />` },
+];
+
+export function BrowseView() {
+  const agent = useAgent();
+  const { params } = useRoute();
+  const query = params.get('q') ?? '';
+  const kind = params.get('kind') ?? '';
+  const files = useFiles();
+  const artifacts = useArtifacts();
+  const isTruncated = files.data?.isTruncated ?? false;
+  const searched = useTrackerSearch(isTruncated ? query : '');
+  const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
+  useCopyCounting();
+
+  const all = useMemo(
+    () => [...(artifacts.data ?? []).map(artifactRow), ...fileRows([...(files.data?.files ?? []), ...(searched ?? [])])],
+    [artifacts.data, files.data, searched],
+  );
+  const found = useMemo(() => {
+    const matches = matcher(query);
+    return all.filter((row) => matches(`${row.owners.join(' ')}/${row.name}`));
+  }, [all, query]);
+  const rows = useMemo(() => (kind ? found.filter((row) => kind === (row.version ? 'artifacts' : 'files')) : found), [found, kind]);
+  const chosen = useMemo(() => rows.filter((row) => selected.has(row.key)), [rows, selected]);
+  const totals = useMemo(() => totalsOf(found), [found]);
+
+  async function downloadChosen() {
+    await startDownloads(agent, chosen.map(wantedOf));
+    setSelected(new Set());
+  }
+  const tabs = [
+    ['', 'All'],
+    ['artifacts', 'Artifacts'],
+    ['files', 'Files'],
+  ].map(([key, label]) => ({ label, href: href(['browse'], { q: query, kind: key }), current: key === kind }));
+
+  return html`
+    <${ViewHeader} title="Browse" subtitle=${files.data ? totals : undefined}><${DownloadFolder} /><//>
+    <${Tabs} label="Kinds" items=${tabs} />
+    <div class="toolbar">
+      <${SearchField} label="Search files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
+      ${chosen.length > 0 &&
+      html`<${ActionButton} kind="primary" icon="download" action=${downloadChosen}>Download ${chosen.length} selected<//>`}
+    </div>
+    ${isTruncated && html`<${Notice} tone="info">The tracker has more files than this list holds. A search covers all of them.<//>`}
+    ${files.data && artifacts.error && html`<${Pending} what="artifacts" error=${artifacts.error} />`}
+    ${!files.data || (all.length === 0 && !artifacts.data && !artifacts.error)
+      ? html`<${Pending} what="files" error=${files.error} />`
+      : html`<${HeldContents}>
+          <${Card} flush>
+            <${Table}
+              label="Files and artifacts"
+              rows=${rows}
+              rowKey=${keyOf}
+              rowName=${(/** @type {Row} */ row) => row.name}
+              columns=${COLUMNS}
+              defaultSort=${{ key: 'name' }}
+              selected=${selected}
+              onSelect=${setSelected}
+              onOpen=${(/** @type {Row} */ row) => row.version && navigate(linkTo(row.version))}
+              empty=${query
+                ? html`<${Empty} icon="search" title="No matches">Try fewer words. Files are listed only while their owner is online.<//>`
+                : html`<${Empty} icon="folder" title="Nothing is shared yet">
+                    <a href=${href(['sharing'])}>Share a file or folder</a>, or run <code>fileswarm push FOLDER</code> on another machine.
+                  <//>`}
+            />
+          <//>
+        <//>`}
+  `;
+}
+
+/** @param {{row: Row, isNarrow: boolean}} props */
+function RowActions({ row, isNarrow }) {
+  const agent = useAgent();
+  const item = wantedOf(row);
+  return html`
+    ${!isNarrow && html`<${ShareButtons} item=${item} compact />`}
+    <${ActionButton} kind="quiet small" icon="download" label=${`Download ${row.name}`} action=${() => startDownloads(agent, [item])} />
+  `;
+}
+
+/**
+ * @param {string} words empty for no search
+ * @returns {?OfferedFile[] | undefined}
+ */
+function useTrackerSearch(words) {
+  return usePoll(async (signal) => (words ? post('search', words, { signal }) : null), SEARCH_INTERVAL_MILLIS, [words]).data;
+}
+
+/**
+ * @param {Version} version
+ * @returns {Row}
+ */
+function artifactRow(version) {
+  const { owner, name, body } = version;
+  return { key: `${owner}/${name}`, name, owners: [owner], content: body, size: version.size, version };
+}
+
+/** @param {OfferedFile[]} offers */
+function fileRows(offers) {
+  /** @type {Map<string, Row>} */
+  const rows = new Map();
+  for (const { name, owner, content, size: bytes } of offers) {
+    const key = `${content} ${name}`;
+    const row = rows.get(key);
+    if (!row) rows.set(key, { key, name, owners: [owner], content, size: bytes });
+    else if (!row.owners.includes(owner)) row.owners.push(owner);
+  }
+  return [...rows.values()];
+}
+
+/** @param {Row[]} rows */
+function totalsOf(rows) {
+  const artifacts = rows.filter((row) => row.version).length;
+  const bytes = rows.reduce((sum, row) => sum + row.size, 0);
+  return `${count(artifacts, 'artifact')} and ${count(rows.length - artifacts, 'file')}, ${size(bytes)} in total`;
+}
+
+/**
+ * @param {Row} row
+ * @returns {Wanted}
+ */
+function wantedOf({ key, name, content, version }) {
+  return version ? { name, reference: `${key}:v${version.number}`, paths: [] } : { name, content };
+}
+
+/** @param {Row} row */
+function keyOf(row) {
+  return row.key;
+}
+
+/** @param {Version} version */
+function linkTo(version) {
+  return href(['browse', version.owner, version.name]);
+}

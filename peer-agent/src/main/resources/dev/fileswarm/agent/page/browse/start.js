@@ -1,0 +1,74 @@
+// Starts downloads, and asks before anything is replaced.
+
+import { confirmAction } from '/kit/dialog.js';
+import { count } from '/kit/format.js';
+import { toast } from '/kit/toast.js';
+import { Refusal, post } from '/page/agent/api.js';
+
+/** @import { AgentState } from '/page/agent/state.js' */
+
+/**
+ * An offered file, or an artifact's version with the paths to fetch (all of it if there are none).
+ *
+ * @typedef {{name: string, content: string} | {name: string, reference: string, paths: string[]}} Wanted
+ */
+
+// Each download has its own connections and open files.
+const MAX_AT_ONCE = 200;
+
+/**
+ * Starts each download that the agent accepts, and then reports those that it refused.
+ *
+ * @param {AgentState} agent
+ * @param {Wanted[]} items
+ */
+export async function startDownloads({ downloadFolder, refresh }, items) {
+  if (items.length > MAX_AT_ONCE) throw new Error(`Select at most ${MAX_AT_ONCE} items. To move more, push their folder as one artifact.`);
+  const started = [];
+  const refusals = [];
+  for (const item of items) {
+    try {
+      if (await start(item, downloadFolder)) started.push(item.name);
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      refusals.push(error.message);
+    }
+  }
+  refresh();
+  if (started.length > 0) toast(`Downloading ${started.length === 1 ? started[0] : count(started.length, 'item')}.`);
+  if (refusals.length > 0) throw new Error(refusals[0] + (refusals.length > 1 ? ` ${refusals.length - 1} more did not start.` : ''));
+}
+
+/**
+ * @param {Wanted} item
+ * @param {string} folder
+ * @returns {Promise<boolean>} false if the user kept the existing file
+ */
+async function start(item, folder) {
+  /** @param {boolean} force */
+  const begin = (force) =>
+    'reference' in item
+      ? post('downloads/tree', { reference: item.reference, paths: item.paths, folder, force })
+      : post('downloads', { content: item.content, name: item.name, folder, force });
+  try {
+    await begin(false);
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.code !== 'file-exists') throw error;
+    if (!(await confirmReplace(item.name, folder))) return false;
+    await begin(true);
+  }
+  return true;
+}
+
+/**
+ * @param {string} name
+ * @param {string} folder
+ */
+export function confirmReplace(name, folder) {
+  return confirmAction({
+    title: 'Replace existing files?',
+    text: `${name} already exists in ${folder} with other contents. Files that differ will be overwritten.`,
+    action: 'Replace',
+    danger: true,
+  });
+}

@@ -1,0 +1,73 @@
+// The dialogs that offer files and push a folder.
+
+import { Command } from '/kit/copy.js';
+import { Dialog } from '/kit/dialog.js';
+import { count, size } from '/kit/format.js';
+import { html, useState } from '/kit/preact.js';
+import { Notice } from '/kit/status.js';
+import { useAgent } from '/page/agent/state.js';
+import { Picker } from '/page/picker.js';
+import { TaskDialog } from '/page/sharing/task.js';
+
+/** @import { Version } from '/page/agent/types.js' */
+
+/** @param {{onClose: () => void}} props */
+export function OfferDialog({ onClose }) {
+  const { downloadFolder } = useAgent();
+  const [paths, setPaths] = useState(/** @type {?string[]} */ (null));
+  if (paths) return html`<${TaskDialog} title="Offer files" route="offers" request=${{ paths }} outcome=${offerOutcome} onClose=${onClose} />`;
+  return html`<${Picker} title="Offer files" start=${downloadFolder} action="Offer" withFiles onChoose=${setPaths} onClose=${onClose} />`;
+}
+
+/** @param {{offered: number, alreadyOffered: number, refused: number}} report */
+function offerOutcome({ offered, alreadyOffered, refused }) {
+  const others = [alreadyOffered && `${count(alreadyOffered, 'file')} already offered.`, refused && `${count(refused, 'file')} refused.`];
+  return html`<${Notice} tone=${refused ? 'warning' : 'success'} title=${`Offered ${count(offered, 'file')}`}>
+    ${others.filter(Boolean).join(' ') || 'Peers find offered files while this agent runs.'}
+  <//>`;
+}
+
+/** @param {{onClose: () => void}} props */
+export function PushDialog({ onClose }) {
+  const { downloadFolder } = useAgent();
+  const [request, setRequest] = useState({ path: '', name: '', message: '' });
+  const [isStarted, setStarted] = useState(false);
+
+  if (isStarted) return html`<${TaskDialog} title="Push a folder" route="pushes" request=${request} outcome=${pushOutcome} onClose=${onClose} />`;
+  if (!request.path) {
+    const choose = (/** @type {string[]} */ [path]) => setRequest({ ...request, path, name: suggestName(path) });
+    return html`<${Picker} title="Push a folder" start=${downloadFolder} action="Choose" onChoose=${choose} onClose=${onClose} />`;
+  }
+  const edit = (/** @type {any} */ { target }) => setRequest({ ...request, [target.name]: target.value });
+  const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Push</button>`;
+  return html`<${Dialog} title="Push a folder" onClose=${onClose} onSubmit=${() => setStarted(true)} actions=${actions}>
+    <p class="wrap">Publishes <bdi class="mono">${request.path}</bdi> as the next version of an artifact. Hidden files are included.</p>
+    <label class="field">Name, or name:tag <input name="name" required spellcheck=${false} value=${request.name} onInput=${edit} /></label>
+    <label class="field">Message (optional) <input name="message" value=${request.message} onInput=${edit} /></label>
+  <//>`;
+}
+
+/** @param {{version: Version, created: boolean, summary: {likelySecrets: {count: number, paths: string[]}}}} report */
+function pushOutcome({ version, created, summary: { likelySecrets } }) {
+  const reference = `${version.owner}/${version.name}:v${version.number}`;
+  return html`
+    <${Notice} tone="success" title=${created ? `Pushed ${reference}` : `Unchanged since ${reference}`}>
+      ${count(version.files, 'file')}, ${size(version.size)}. Other machines get it with this command.
+    <//>
+    <${Command} text=${`fileswarm get ${reference}`} />
+    ${likelySecrets.count > 0 &&
+    html`<${Notice} tone="warning" title=${`${count(likelySecrets.count, 'file')} may hold secrets`}>
+      <span class="wrap">${likelySecrets.paths.join(', ')}. To take the version back, run <code>fileswarm rm --untag ${reference}</code>.</span>
+    <//>`}
+  `;
+}
+
+/**
+ * Reduces a folder's name to the characters that an artifact's name may have.
+ *
+ * @param {string} path
+ */
+function suggestName(path) {
+  const name = path.split('/').findLast(Boolean) ?? '';
+  return name.toLowerCase().replace(/[^a-z0-9._-]+/g, '-').replace(/^[._-]+|[._-]+$/g, '');
+}

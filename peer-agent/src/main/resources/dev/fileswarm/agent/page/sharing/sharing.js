@@ -1,0 +1,172 @@
+// The Sharing view: everything that this machine serves, and its subscriptions.
+
+import { confirmAction } from '/kit/dialog.js';
+import { count, size } from '/kit/format.js';
+import { Icon } from '/kit/icon.js';
+import { html, useMemo, useState } from '/kit/preact.js';
+import { href, setParams, useRoute } from '/kit/router.js';
+import { SearchField } from '/kit/search.js';
+import { Card, Tabs, ViewHeader } from '/kit/shell.js';
+import { Badge, Empty } from '/kit/status.js';
+import { Table } from '/kit/table.js';
+import { toast } from '/kit/toast.js';
+import { post } from '/page/agent/api.js';
+import { useServed } from '/page/agent/lists.js';
+import { ShareButtons } from '/page/browse/share.js';
+import { OfferDialog, PushDialog } from '/page/sharing/publish.js';
+import { Subscriptions } from '/page/sharing/subscriptions.js';
+import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
+
+/** @import { Served } from '/page/agent/types.js' */
+
+const ORIGINS = {
+  offered: { label: 'Offered', tone: 'accent' },
+  pushed: { label: 'Pushed', tone: 'accent' },
+  snapshot: { label: 'Snapshot', tone: 'accent' },
+  downloaded: { label: 'Downloaded', tone: 'neutral' },
+};
+
+/** @param {{tab?: string}} props */
+export function SharingView({ tab }) {
+  const { data, error, reload } = useServed();
+  const [dialog, setDialog] = useState('');
+  const totals = useMemo(
+    () => data && `This machine serves ${count(data.length, 'item')}, ${size(data.reduce((sum, item) => sum + item.size, 0))} in total`,
+    [data],
+  );
+  const showsSubscriptions = tab === 'subscriptions';
+  const tabs = [
+    { label: 'Shared', href: href(['sharing']), current: !showsSubscriptions },
+    { label: 'Subscriptions', href: href(['sharing', 'subscriptions']), current: showsSubscriptions },
+  ];
+  function close() {
+    setDialog('');
+    reload();
+  }
+  const shared = data ? html`<${Shared} items=${data} reload=${reload} />` : html`<${Pending} what="the shared files" error=${error} />`;
+  return html`
+    <${ViewHeader} title="Sharing" subtitle=${totals}>
+      <button type="button" onClick=${() => setDialog('offer')}><${Icon} name="file" />Offer files</button>
+      <button type="button" class="primary" onClick=${() => setDialog('push')}><${Icon} name="package" />Push a folder</button>
+    <//>
+    <${Tabs} label="Sharing" items=${tabs} />
+    ${showsSubscriptions ? html`<${Subscriptions} />` : shared}
+    ${dialog === 'offer' && html`<${OfferDialog} onClose=${close} />`} ${dialog === 'push' && html`<${PushDialog} onClose=${close} />`}
+  `;
+}
+
+/** @param {{items: Served[], reload: () => void}} props */
+function Shared({ items, reload }) {
+  const query = useRoute().params.get('q') ?? '';
+  const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
+  const rows = useMemo(() => {
+    const matches = matcher(query);
+    return items.filter((item) => matches(`${item.name} ${item.path}`));
+  }, [items, query]);
+  const chosen = useMemo(() => rows.filter((item) => selected.has(keyOf(item))), [rows, selected]);
+
+  /** @param {Served[]} withdrawn */
+  async function stopSharing(withdrawn) {
+    if (!(await confirmWithdrawal(withdrawn, items))) return;
+    const stopped = await post('withdrawals', { paths: withdrawn.map((item) => (item.origin === 'snapshot' ? item.name : item.path)) });
+    toast(`Stopped sharing ${count(stopped, 'item')}.`);
+    setSelected(new Set());
+    reload();
+  }
+  const columns = useMemo(() => columnsFor(stopSharing), [items]);
+
+  return html`
+    <div class="toolbar">
+      <${SearchField} label="Search shared files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
+      ${chosen.length > 0 && html`<${ActionButton} icon="close" action=${() => stopSharing(chosen)}>Stop sharing ${chosen.length} selected<//>`}
+    </div>
+    <${Card} flush>
+      <${Table}
+        label="Shared files and artifacts"
+        rows=${rows}
+        rowKey=${keyOf}
+        rowName=${(/** @type {Served} */ item) => item.name}
+        columns=${columns}
+        defaultSort=${{ key: 'name' }}
+        selected=${selected}
+        onSelect=${setSelected}
+        empty=${query
+          ? html`<${Empty} icon="search" title="No matches">Try fewer words.<//>`
+          : html`<${Empty} icon="share" title="This machine shares nothing yet">
+              Push a folder to publish it with versions, or offer single files. What you download is shared too.
+            <//>`}
+      />
+    <//>
+  `;
+}
+
+/**
+ * @param {Served[]} withdrawn
+ * @param {Served[]} all
+ */
+function confirmWithdrawal(withdrawn, all) {
+  // The agent withdraws by path, which covers everything below a folder.
+  const folders = withdrawn.filter((item) => item.isTree && item.origin !== 'snapshot').map((item) => `${item.path}/`);
+  const named = new Set(withdrawn);
+  const below = all.filter(
+    (item) => !named.has(item) && item.origin !== 'snapshot' && folders.some((folder) => `${item.path}/`.startsWith(folder)),
+  );
+  const sentences = [
+    withdrawn.length === 1 && `Peers will no longer get ${withdrawn[0].name} from this machine.`,
+    below.length > 0 && `This includes ${count(below.length, 'other item')} in the same folder.`,
+    withdrawn.some((item) => item.origin === 'snapshot')
+      ? 'A snapshot is deleted, and may be the last copy of its version.'
+      : 'The files stay on disk.',
+  ];
+  return confirmAction({
+    title: `Stop sharing ${count(withdrawn.length, 'item')}?`,
+    text: sentences.filter(Boolean).join(' '),
+    action: 'Stop sharing',
+    danger: true,
+  });
+}
+
+/**
+ * @param {(items: Served[]) => Promise<void>} stopSharing
+ * @returns {import('/kit/table.js').Column<Served>[]}
+ */
+function columnsFor(stopSharing) {
+  return [
+    {
+      key: 'name',
+      label: 'Name',
+      sort: (item) => item.name,
+      render: (item) => html`<${Name} icon=${item.isTree ? 'package' : 'file'} text=${item.name} to=${item.isTree ? linkTo(item) : undefined} />`,
+    },
+    {
+      key: 'origin',
+      label: 'Origin',
+      width: '8rem',
+      sort: (item) => item.origin,
+      render: ({ origin }) => html`<${Badge} tone=${ORIGINS[origin].tone}>${ORIGINS[origin].label}<//>`,
+    },
+    { key: 'size', label: 'Size', width: '9.5rem', align: 'end', sort: (item) => item.size, render: (item) => (item.isComplete ? '' : 'Part of ') + size(item.size) },
+    { key: 'path', label: 'Path', from: 800, sort: (item) => item.path, render: ({ path }) => html`<bdi class="muted" title=${path}>${path}</bdi>` },
+    {
+      key: 'actions',
+      label: 'Actions',
+      width: '7.5rem',
+      actions: true,
+      render: (item, isNarrow) => html`
+        ${!isNarrow && html`<${ShareButtons} item=${item.isTree ? { name: item.name, reference: item.name, paths: [] } : item} compact />`}
+        <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${item.name}`} action=${() => stopSharing([item])} />
+      `,
+    },
+  ];
+}
+
+/** @param {Served} tree */
+function linkTo(tree) {
+  const [artifact, version] = tree.name.split(':v');
+  return href(['browse', ...artifact.split('/')], { version });
+}
+
+/** @param {Served} item */
+function keyOf(item) {
+  return `${item.origin} ${item.name} ${item.path}`;
+}

@@ -1,0 +1,133 @@
+// This machine's subscriptions. Hooks are set on the machine only, so a subscription that has one is read-only here.
+
+import { Dialog, confirmAction } from '/kit/dialog.js';
+import { percent } from '/kit/format.js';
+import { Icon } from '/kit/icon.js';
+import { usePoll } from '/kit/poll.js';
+import { html, useState } from '/kit/preact.js';
+import { href, navigate } from '/kit/router.js';
+import { Card } from '/kit/shell.js';
+import { Badge, Empty, Notice } from '/kit/status.js';
+import { Table } from '/kit/table.js';
+import { get, post, sentence } from '/page/agent/api.js';
+import { joinPath, useAgent } from '/page/agent/state.js';
+import { ActionButton, Name, Pending } from '/page/widgets.js';
+
+/**
+ * @typedef {object} Followed
+ * @property {string} reference
+ * @property {string} folder
+ * @property {string} artifact
+ * @property {boolean} hasHook
+ * @property {boolean} isConfigured
+ * @property {?number} liveVersion
+ * @property {?number} wantedVersion
+ * @property {{state: keyof typeof STATES, bytesDone: number, bytesTotal: number, reason: ?string}} progress
+ */
+
+const INTERVAL_MILLIS = 1_000;
+
+const STATES = {
+  waiting: { word: 'Waiting', tone: 'warning' },
+  downloading: { word: 'Downloading', tone: 'info' },
+  staged: { word: 'Staged', tone: 'accent' },
+  live: { word: 'Live', tone: 'success' },
+  failed: { word: 'Failed', tone: 'danger' },
+};
+
+/** @type {import('/kit/table.js').Column<Followed>[]} */
+const COLUMNS = [
+  { key: 'artifact', label: 'Artifact', sort: (row) => row.artifact, render: (row) => html`<${Name} icon="package" text=${row.artifact} />` },
+  { key: 'state', label: 'State', width: '10.5rem', sort: (row) => row.progress.state, render: stateBadge },
+  {
+    key: 'version',
+    label: 'Version',
+    width: '7rem',
+    render: (row) => [...new Set([row.liveVersion, row.wantedVersion])].flatMap((number) => (number ? `v${number}` : [])).join(' → '),
+  },
+  { key: 'folder', label: 'Folder', from: 760, render: ({ folder }) => html`<bdi class="muted" title=${folder}>${folder}</bdi>` },
+  { key: 'actions', label: 'Actions', width: '6.5rem', actions: true, render: (row) => html`<${RowActions} row=${row} />` },
+];
+
+export function Subscriptions() {
+  /** @type {{data?: ?Followed[], error?: ?Error}} */
+  const { data, error } = usePoll((signal) => get('subscriptions', signal), INTERVAL_MILLIS, []);
+  const [isAdding, setAdding] = useState(false);
+  if (!data) return html`<${Pending} what="the subscriptions" error=${error} />`;
+  const add = html`<button type="button" onClick=${() => setAdding(true)}><${Icon} name="plus" />Subscribe</button>`;
+  return html`
+    <${Card} title="Subscriptions" actions=${add} flush>
+      <${Table}
+        label="Subscriptions"
+        rows=${data}
+        rowKey=${(/** @type {Followed} */ row) => `${row.artifact} ${row.folder}`}
+        columns=${COLUMNS}
+        defaultSort=${{ key: 'artifact' }}
+        empty=${html`<${Empty} icon="refresh" title="No subscriptions">Subscribe to an artifact to keep a folder at its latest version.<//>`}
+      />
+    <//>
+    ${data.map(
+      ({ artifact, progress: { state, reason } }) =>
+        reason && html`<${Notice} tone=${STATES[state].tone} title=${artifact}><span class="wrap">${sentence(reason)}</span><//>`,
+    )}
+    ${isAdding && html`<${SubscribeDialog} onClose=${() => setAdding(false)} />`}
+  `;
+}
+
+/** @param {Followed} row */
+function stateBadge({ progress: { state, bytesDone, bytesTotal } }) {
+  const done = state === 'downloading' && bytesTotal > 0 ? ` ${percent(bytesDone / bytesTotal)}` : '';
+  return html`<${Badge} tone=${STATES[state].tone}>${STATES[state].word}${done}<//>`;
+}
+
+/** @param {{row: Followed}} props */
+function RowActions({ row: { reference, folder, hasHook, isConfigured, progress } }) {
+  if (hasHook) return html`<span title="Change it with fileswarm subscribe"><${Badge} tone="neutral" icon="lock">Hook<//></span>`;
+  if (isConfigured) return html`<span title="Change it in config.toml"><${Badge} tone="neutral" icon="lock">Config<//></span>`;
+
+  async function unsubscribe() {
+    const question = { title: `Unsubscribe from ${reference}?`, text: `The files in ${folder} stay.`, action: 'Unsubscribe', danger: true };
+    if (await confirmAction(question)) await post('unsubscriptions', folder);
+  }
+  return html`
+    ${progress.state === 'failed' &&
+    html`<${ActionButton} kind="quiet small" icon="refresh" label=${`Retry ${reference}`} action=${() => post('subscriptions', { reference, folder })} />`}
+    <${ActionButton} kind="quiet small" icon="trash" label=${`Unsubscribe from ${reference}`} action=${unsubscribe} />
+  `;
+}
+
+/** @param {{reference?: string, onClose: () => void}} props */
+export function SubscribeDialog({ reference: initial = '', onClose }) {
+  const { downloadFolder } = useAgent();
+  const [reference, setReference] = useState(initial);
+  const [typedFolder, setTypedFolder] = useState(/** @type {?string} */ (null));
+  const [problem, setProblem] = useState('');
+  const [owner, name] = reference.trim().split(/[/:]/);
+  const folder = typedFolder ?? joinPath(downloadFolder, name && name !== '*' ? `${owner}-${name}` : owner);
+
+  async function subscribe() {
+    try {
+      await post('subscriptions', { reference: reference.trim(), folder });
+      onClose();
+      navigate(href(['sharing', 'subscriptions']));
+    } catch (error) {
+      setProblem(/** @type {Error} */ (error).message);
+    }
+  }
+  const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Subscribe</button>`;
+  return html`<${Dialog} title="Subscribe" onClose=${onClose} onSubmit=${subscribe} actions=${actions}>
+    <label class="field">
+      Artifact, as owner/name or owner/name:tag
+      <input name="reference" required value=${reference} onInput=${(/** @type {any} */ event) => setReference(event.target.value)} />
+    </label>
+    <label class="field">
+      Folder
+      <input name="folder" required value=${folder} onInput=${(/** @type {any} */ event) => setTypedFolder(event.target.value)} />
+    </label>
+    <p class="muted">
+      The link <code>current</code> in this folder always points to the tagged version. To run a command after each update, use
+      ${' '}<code>fileswarm subscribe --on-update</code>.
+    </p>
+    ${problem && html`<${Notice} tone="danger"><span class="wrap">${problem}</span><//>`}
+  <//>`;
+}

@@ -1,0 +1,110 @@
+// What limits a download, as "fileswarm why" reports it, with a button for each remedy.
+
+import { count, rate } from '/kit/format.js';
+import { html } from '/kit/preact.js';
+import { href } from '/kit/router.js';
+import { Notice } from '/kit/status.js';
+import { post, sentence } from '/page/agent/api.js';
+import { useAgent } from '/page/agent/state.js';
+import { confirmReplace } from '/page/browse/start.js';
+import { control } from '/page/transfers/controls.js';
+import { ActionButton } from '/page/widgets.js';
+
+/**
+ * @import { Bound, Details, Download } from '/page/agent/types.js'
+ * @typedef {{tone: string, title: string, text: string, remedy?: 'resume' | 'retry' | 'unlimit' | 'people'}} Explanation
+ */
+
+/** @type {Record<string, (bound: Bound) => Explanation>} */
+const EXPLANATIONS = {
+  paused: () => ({ tone: 'neutral', title: 'Paused', text: 'The data so far is kept and served.', remedy: 'resume' }),
+  partial: () => ({ tone: 'neutral', title: 'Only some chunks were requested', text: 'Resume to fetch the rest.', remedy: 'resume' }),
+  'no-agent': () => ({ tone: 'neutral', title: 'Not started yet', text: 'It is left from an earlier run.', remedy: 'resume' }),
+  failed: ({ why }) => ({ tone: 'danger', title: 'The download failed', text: sentence(why ?? 'no reason was given'), remedy: 'retry' }),
+  naming: () => ({ tone: 'info', title: 'Finishing', text: 'All data has arrived and is being written to disk.' }),
+  reaching: ({ why }) => ({ tone: 'info', title: 'Starting', text: sentence(why ?? 'connecting to peers') }),
+  'no-manifest': () => ({ tone: 'info', title: 'Starting', text: 'Waiting for the chunk hashes from a peer.' }),
+  growing: () => ({ tone: 'info', title: 'No bottleneck yet', text: 'The rates are still being measured.' }),
+  'tracker-away': ({ why }) => ({
+    tone: 'warning',
+    title: 'The tracker is unreachable',
+    text: `${why ? sentence(why) : ''} The download continues when the tracker is back.`,
+  }),
+  'no-source': ({ why }) => ({
+    tone: 'warning',
+    title: 'No peer with this content is reachable',
+    text: `${why ? sentence(why) : ''} The download continues when one comes online.`,
+    remedy: 'people',
+  }),
+  'no-holder': (bound) => ({
+    tone: 'warning',
+    title: `No connected peer has ${count(bound.count, 'missing chunk')}`,
+    text: 'The download can finish when a peer with a complete copy comes online.',
+    remedy: 'people',
+  }),
+  silent: ({ peers, seconds }) => ({
+    tone: 'warning',
+    title: 'The peers are not sending',
+    text: `Nothing has come from ${peers.join(', ')} for ${Math.round(seconds)} s. The agent is asking again and looking for others.`,
+  }),
+  'your-limit': (bound) => ({
+    tone: 'warning',
+    title: 'Your download limit is the bottleneck',
+    text: `All downloads together are limited to ${rate(bound.limitBytesPerSecond)}.`,
+    remedy: 'unlimit',
+  }),
+  disk: (bound) => ({
+    tone: 'warning',
+    title: 'This disk is the bottleneck',
+    text: `Data waits for it ${Math.round(bound.percent)}% of the time. A folder on a faster disk would help.`,
+  }),
+  processor: (bound) => ({
+    tone: 'warning',
+    title: 'This processor is the bottleneck',
+    text: `Data waits for hashing ${Math.round(bound.percent)}% of the time.`,
+  }),
+  loss: (bound) => ({
+    tone: 'warning',
+    title: 'The network is losing packets',
+    text: `${bound.percent.toFixed(1)}% of the data from ${bound.peers.join(', ')} is lost on the way.`,
+  }),
+  link: (bound) => ({
+    tone: 'info',
+    title: `The link to ${bound.peers.join(', ')} is the bottleneck`,
+    text: `No other peer has the missing data, and this one sends ${rate(bound.bytesPerSecond)}.`,
+  }),
+  'everybody-busy': (bound) => ({
+    tone: 'info',
+    title: 'The peers are sending as fast as they can',
+    text: `Together they send ${rate(bound.bytesPerSecond)}. Their links are full, or this machine's is.`,
+  }),
+};
+
+/** @param {{download: Download, details: Details}} props */
+export function Bottlenecks({ download, details }) {
+  const { refresh } = useAgent();
+
+  /**
+   * @param {string} label
+   * @param {() => Promise<unknown>} action
+   */
+  const button = (label, action) => html`<${ActionButton} action=${() => action().then(refresh)}>${label}<//>`;
+  async function replace() {
+    const { content, name, folder } = download;
+    if (await confirmReplace(name, folder)) await post('downloads', { content, name, folder, force: true });
+  }
+  const remedies = {
+    resume: button('Resume', () => control('resume', [download])),
+    retry: html`${button('Retry', () => control('resume', [download]))} ${details.isTargetTaken && button('Replace the file', replace)}`,
+    unlimit: button('Remove the limit', () => post('limits', { downBytesPerSecond: 0 })),
+    people: html`<a class="button" href=${href(['people'])}>See who is online</a>`,
+  };
+
+  return details.bounds
+    .filter((bound) => bound.bound in EXPLANATIONS)
+    .map((bound) => {
+      const { tone, title, text, remedy } = EXPLANATIONS[bound.bound](bound);
+      const actions = remedy && html`<div class="row">${remedies[remedy]}</div>`;
+      return html`<${Notice} key=${bound.bound} tone=${tone} title=${title} actions=${actions}><span class="wrap">${text}</span><//>`;
+    });
+}

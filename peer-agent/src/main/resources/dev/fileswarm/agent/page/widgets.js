@@ -1,0 +1,71 @@
+// Small components that several views use.
+
+import { Icon } from '/kit/icon.js';
+import { html, useState } from '/kit/preact.js';
+import { Loading, Notice } from '/kit/status.js';
+import { attempt } from '/kit/toast.js';
+
+/** @import { View } from '/kit/preact.js' */
+
+/**
+ * A button that ignores clicks while its action runs, and shows a failure as a toast. It is not disabled meanwhile, which would
+ * drop the keyboard focus.
+ *
+ * @param {{action: () => Promise<unknown>, icon?: string, label?: string, kind?: string, children?: View}} props
+ *   `label` is the accessible name of a button that shows only its icon
+ */
+export function ActionButton({ action, icon, label, kind, children }) {
+  const [isBusy, setBusy] = useState(false);
+  async function run() {
+    if (isBusy) return;
+    setBusy(true);
+    await attempt(action);
+    setBusy(false);
+  }
+  return html`<button type="button" class=${kind} aria-label=${label} title=${label} aria-disabled=${isBusy} onClick=${run}>
+    ${icon && html`<${Icon} name=${icon} />`}${children}
+  </button>`;
+}
+
+/**
+ * A name in a table: an icon and one line of text, which is a link if there is a target.
+ *
+ * @param {{icon: string, text: string, to?: string, onClick?: () => void, children?: View}} props
+ */
+export function Name({ icon, text, to, onClick, children }) {
+  const name = html`<bdi>${text}</bdi>`;
+  let label = html`<span class="truncate" title=${text}>${name}</span>`;
+  if (to) label = html`<a class="truncate" href=${to} title=${text}>${name}</a>`;
+  if (onClick) label = html`<button type="button" class="as-link truncate" title=${text} onClick=${onClick}>${name}</button>`;
+  return html`<span class="name"><${Icon} name=${icon} />${label}${children}</span>`;
+}
+
+/**
+ * Stands in for data that has not arrived.
+ *
+ * @param {{what: string, error?: ?Error}} props
+ */
+export function Pending({ what, error }) {
+  if (!error) return html`<${Loading} what=${what} />`;
+  return html`<${Notice} tone="danger" title=${`Cannot load ${what}`}>${error.message} The page keeps trying.<//>`;
+}
+
+/**
+ * Returns a test for texts that contain every word of a query, in any letter case.
+ *
+ * @param {string} query
+ * @returns {(text: string) => boolean}
+ */
+export function matcher(query) {
+  const words = fold(query).split(/\s+/).filter(Boolean);
+  return (text) => {
+    if (words.length === 0) return true;
+    const folded = fold(text);
+    return words.every((word) => folded.includes(word));
+  };
+}
+
+/** @param {string} text */
+function fold(text) {
+  return text.normalize().toLowerCase();
+}
