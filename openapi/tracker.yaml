@@ -19,6 +19,8 @@ security:
 tags:
 - description: "The tracker's identity, version and access mode."
   name: tracker
+- description: Totals for dashboards.
+  name: overview
 - description: "Registration, presence and addresses."
   name: peers
 - description: Signing in and out.
@@ -5645,6 +5647,107 @@ paths:
       summary: Offer files
       tags:
       - offers
+  /api/v1/overview:
+    get:
+      description: "The totals are cached for 20 times as long as they took to count,\
+        \ so they lag on a large tracker."
+      operationId: getOverview
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Overview"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Get totals and the store's health
+      tags:
+      - overview
   /api/v1/peers:
     get:
       operationId: listPeers
@@ -9416,6 +9519,40 @@ components:
       - content
       - name
       - status
+    Overview:
+      type: object
+      properties:
+        offeredBytesOnline:
+          type: integer
+          format: int64
+          description: The total size of the offers whose owner is online.
+        offers:
+          type: integer
+          format: int64
+        operator:
+          type: boolean
+          description: Whether the request carried an operator token.
+        peers:
+          type: integer
+          format: int64
+          description: Registered peers.
+        peersOnline:
+          type: integer
+          format: int64
+        store:
+          $ref: "#/components/schemas/StoreStatus"
+        truncated:
+          type: boolean
+          description: "Whether there are too many offers to count, so that both totals\
+            \ of offers are lower bounds."
+      required:
+      - offeredBytesOnline
+      - offers
+      - operator
+      - peers
+      - peersOnline
+      - store
+      - truncated
     PageArtifact:
       type: object
       properties:
@@ -10176,6 +10313,24 @@ components:
       - name
       - nonce
       - signature
+    StoreStatus:
+      type: object
+      properties:
+        clockSkewMillis:
+          type: integer
+          format: int64
+          description: How far the store's clock is ahead.
+        healthy:
+          type: boolean
+          description: False if this tracker's clock is too far from the store's.
+        latencyMillis:
+          type: integer
+          format: int64
+          description: The round-trip time of one command.
+      required:
+      - clockSkewMillis
+      - healthy
+      - latencyMillis
     Subscriber:
       type: object
       properties:

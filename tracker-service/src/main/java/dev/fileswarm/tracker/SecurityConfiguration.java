@@ -44,6 +44,7 @@ class SecurityConfiguration {
 
     /** What strangers may read on an open tracker. */
     private static final String[] OPEN_READS = {
+        API + "/overview",
         API + "/peers",
         API + "/peers/*",
         API + "/offers",

@@ -52,6 +52,7 @@ class Completion implements GlobalOpenApiCustomizer {
     /** The sections in the order in which a client first needs them. Any others follow. */
     private static final List<String> SECTIONS = List.of(
             "tracker",
+            "overview",
             "peers",
             "sessions",
             "offers",

@@ -206,6 +206,10 @@ class PeerStore implements StoreIndexes {
         return Query.query(where("_id").is(peer.id()).and("registeredAt").is(peer.registeredAt()));
     }
 
+    long count() {
+        return mongo.count(new Query(), PeerDocument.class);
+    }
+
     long countOnline(Instant now) {
         return mongo.count(Query.query(where("leaseUntil").gt(now)), PeerDocument.class);
     }

@@ -89,6 +89,11 @@ public class Peers {
         return tokens.isValid(session);
     }
 
+    /** Counts the registered peers, online or not. */
+    public long countRegistered() {
+        return peers.count();
+    }
+
     /** Everybody who is online, some at a time. */
     public void forEachOnline(Consumer<List<PeerInfo>> action) {
         String after = null;

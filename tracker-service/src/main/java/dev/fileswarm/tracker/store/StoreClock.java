@@ -43,12 +43,12 @@ public class StoreClock {
         return agrees;
     }
 
-    boolean isSmall(Duration skew) {
+    public boolean isSmall(Duration skew) {
         return skew.abs().compareTo(maxSkew) <= 0;
     }
 
     /** How far the store's is ahead; zero where it does not tell its time. */
-    Duration skew() {
+    public Duration skew() {
         Instant before = clock.instant();
         // The old spelling of "hello": every server knows it, and the embedded store nothing else.
         Date told = mongo.executeCommand(new Document("isMaster", 1)).get("localTime", Date.class);
