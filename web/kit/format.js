@@ -91,3 +91,11 @@ export function ago(instant) {
   if (seconds < DAY) return `${Math.floor(seconds / HOUR)} h ago`;
   return `${count(Math.floor(seconds / DAY), 'day')} ago`;
 }
+
+/**
+ * @param {string} text
+ * @returns {string} the text as one word of a POSIX shell command, quoted if necessary
+ */
+export function shellWord(text) {
+  return /^[\w./:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}

@@ -2,16 +2,19 @@
 
 import { useLayoutEffect, useMemo, useReducer } from './preact.js';
 
+const PAUSE_PER_LOAD_TIME = 4;
+
 /**
  * @template T
  * @typedef {object} Polled
  * @property {T | undefined} data the last result; undefined until the first one, and kept when a later load fails
  * @property {Error | undefined} error why the last load failed
- * @property {() => void} refresh loads again at once
+ * @property {() => Promise<void>} refresh loads again at once
  */
 
 /**
- * Calls `load` now, and again `intervalMillis` after each call has ended. Pauses while the tab is hidden.
+ * Calls `load` now, and again `intervalMillis` after each call has ended. Waits longer after a slow call, so that a
+ * large list does not keep the server busy. Pauses while the tab is hidden.
  *
  * @template T
  * @param {(signal: AbortSignal) => Promise<T>} load
@@ -65,6 +68,7 @@ class Poller {
     this.#cancel();
     this.#request = new AbortController();
     const { signal } = this.#request;
+    const startMillis = performance.now();
     try {
       const data = await this.#load(signal);
       if (signal.aborted) return;
@@ -75,7 +79,9 @@ class Poller {
       this.error = /** @type {Error} */ (error);
     }
     this.#onChange();
-    if (Number.isFinite(this.#intervalMillis)) this.#timer = setTimeout(this.#refreshWhenVisible, this.#intervalMillis);
+    const backoffMillis = this.error ? 0 : PAUSE_PER_LOAD_TIME * (performance.now() - startMillis);
+    const pauseMillis = Math.max(this.#intervalMillis, backoffMillis);
+    if (Number.isFinite(pauseMillis)) this.#timer = setTimeout(this.#refreshWhenVisible, pauseMillis);
   };
 
   #refreshWhenVisible = () => {

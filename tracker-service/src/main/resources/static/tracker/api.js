@@ -1,0 +1,128 @@
+// The client of the tracker's REST API. openapi/tracker.yaml describes the types in full.
+
+import { Store } from '/kit/store.js';
+
+/** @import { Params } from '/kit/router.js' */
+
+/** @typedef {{trackerId: string, version: string, open: boolean}} Tracker */
+/** @typedef {{healthy: boolean, latencyMillis: number, clockSkewMillis: number}} StoreStatus */
+/** @typedef {{peers: number, peersOnline: number, offers: number, offeredBytesOnline: number, truncated: boolean, operator: boolean, store: StoreStatus}} Overview */
+/** @typedef {{name: string, online: boolean, lastSeenAt: string, registeredAt: string, addresses?: {host: string, tcpPort: number}[]}} Peer */
+/** @typedef {{name: string, bannedAt: string}} Ban */
+/** @typedef {{name: string, owner: string, content: string, size: number, online: boolean, offeredAt: string}} Offer */
+/** @typedef {{holders: number, completeHolders: number}} Content */
+/** @typedef {{number: number, size: number, files: number, time: string, message: string, completeCopies: number}} Version */
+/** @typedef {{name: string, version: Version}} Tag */
+/** @typedef {{owner: string, name: string, latest?: Tag, newest?: Version}} Artifact */
+/** @typedef {'failed' | 'live' | 'staged' | 'downloading' | 'waiting' | 'offline'} SubscriberState */
+
+/**
+ * @typedef {object} Rollout
+ * @property {string} owner
+ * @property {string} name
+ * @property {string} tag
+ * @property {number} version
+ * @property {number} [previous]
+ * @property {string} [canary]
+ * @property {boolean} together
+ * @property {'staging' | 'canary' | 'released' | 'halted'} phase
+ * @property {'running' | 'complete' | 'failed'} status
+ * @property {number} attempt
+ * @property {string} startedAt
+ * @property {number} size
+ * @property {number} completeCopies
+ * @property {number} subscribers
+ * @property {Record<SubscriberState, number>} counts
+ */
+
+/**
+ * @typedef {object} Subscriber
+ * @property {string} peer
+ * @property {SubscriberState} state
+ * @property {boolean} online
+ * @property {boolean} canary
+ * @property {number} [liveVersion]
+ * @property {number} [bytesDone]
+ * @property {number} [bytesTotal]
+ * @property {number} [bytesPerSecond]
+ * @property {number} [bytesReceived]
+ * @property {string} [reason]
+ * @property {string} [updatedAt]
+ */
+
+const TIMEOUT_MILLIS = 30_000;
+const MAX_PAGE_SIZE = 1_000;
+
+/** The bearer token for all requests, or null. */
+export const token = new Store(/** @type {string | null} */ (null));
+
+export class ApiError extends Error {
+  /**
+   * @param {string} message
+   * @param {number} status the HTTP status, or 0 if the tracker did not answer
+   */
+  constructor(message, status) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/**
+ * @param {unknown} error
+ * @returns {number | undefined} the status of an {@link ApiError}
+ */
+export function statusOf(error) {
+  return error instanceof ApiError ? error.status : undefined;
+}
+
+/**
+ * @param {'GET' | 'POST' | 'PUT' | 'DELETE'} method
+ * @param {string[]} path the segments below /api/v1
+ * @param {{params?: Params, signal?: AbortSignal, bearer?: string | null}} [options]
+ * @returns {Promise<any>} the response's JSON, if any
+ */
+export async function request(method, path, { params = {}, signal, bearer = token.value } = {}) {
+  const given = Object.entries(params).filter(([, value]) => (value ?? '') !== '');
+  const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
+  const timeout = AbortSignal.timeout(TIMEOUT_MILLIS);
+  let response;
+  let text;
+  try {
+    response = await fetch(`/api/v1/${path.map(encodeURIComponent).join('/')}?${query}`, {
+      method,
+      headers: bearer ? { Authorization: `Bearer ${bearer}` } : {},
+      signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
+    });
+    text = await response.text();
+  } catch {
+    throw new ApiError('The tracker is not responding.', 0);
+  }
+  // A proxy in front of the tracker reports its own errors in HTML.
+  const body = text && response.headers.get('Content-Type')?.includes('json') ? JSON.parse(text) : undefined;
+  if (!response.ok) throw new ApiError(body?.detail ?? `The tracker answered with status ${response.status}.`, response.status);
+  return body;
+}
+
+/**
+ * Reads a list page by page.
+ *
+ * @template T
+ * @param {string[]} path
+ * @param {object} [options]
+ * @param {Params} [options.params]
+ * @param {AbortSignal} [options.signal]
+ * @param {number} [options.maxItems] stops once it has this many
+ * @param {(items: readonly T[]) => void} [options.onPage] gets the items so far, before each further page
+ * @returns {Promise<{items: T[], hasMore: boolean}>}
+ */
+export async function readList(path, { params, signal, maxItems = Infinity, onPage } = {}) {
+  /** @type {T[]} */
+  const items = [];
+  for (let after = null; ; onPage?.(items)) {
+    /** @type {{items: T[], next: string | null}} */
+    const page = await request('GET', path, { params: { ...params, after, limit: MAX_PAGE_SIZE }, signal });
+    items.push(...page.items);
+    after = page.next;
+    if (!after || items.length >= maxItems) return { items, hasMore: Boolean(after) };
+  }
+}

@@ -1,0 +1,111 @@
+// The list of offered files.
+
+import { Command, CopyButton } from '/kit/copy.js';
+import { ago, moment, size } from '/kit/format.js';
+import { Icon } from '/kit/icon.js';
+import { usePoll } from '/kit/poll.js';
+import { html } from '/kit/preact.js';
+import { setParams, useRoute } from '/kit/router.js';
+import { SearchField } from '/kit/search.js';
+import { Card, ViewHeader } from '/kit/shell.js';
+import { Empty } from '/kit/status.js';
+import { removeOffer } from './actions.js';
+import { request } from './api.js';
+import { Copies } from './copies.js';
+import { describeLength, ListTable, useList } from './list.js';
+import { useSession } from './session.js';
+
+/** @import { Column } from '/kit/table.js' */
+/** @import { Content, Offer } from './api.js' */
+
+const COPIES_REFRESH_MILLIS = 10_000;
+
+/** A row that scrolls by faster than this asks the tracker nothing. */
+const COPIES_DELAY_MILLIS = 150;
+
+/** @type {Column<Offer>[]} */
+const COLUMNS = [
+  { key: 'name', label: 'Name', width: '3fr', sort: (offer) => offer.name, render: (offer) => html`<bdi>${offer.name}</bdi>` },
+  { key: 'size', label: 'Size', width: '6.5rem', align: 'end', sort: (offer) => offer.size, render: (offer) => size(offer.size) },
+  {
+    key: 'copies',
+    label: 'Copies online',
+    width: '8rem',
+    align: 'end',
+    render: (offer, isNarrow) => html`<${LiveCopies} content=${offer.content} withUnit=${isNarrow} />`,
+  },
+  {
+    key: 'owner',
+    label: 'Owner',
+    width: '1fr',
+    sort: (offer) => offer.owner,
+    render: (offer) => html`${offer.owner}${!offer.online && html` <span class="muted">(offline)</span>`}`,
+  },
+  {
+    key: 'offered',
+    label: 'Offered',
+    width: '7rem',
+    from: 860,
+    sort: (offer) => Date.parse(offer.offeredAt),
+    render: (offer) => html`<span class="muted" title=${moment(offer.offeredAt)}>${ago(offer.offeredAt)}</span>`,
+  },
+];
+
+export function FilesView() {
+  const { operator } = useSession().overview;
+  const q = useRoute().params.get('q') ?? '';
+  const list = useList(['offers'], { q });
+
+  /** @param {Offer} offer */
+  const renderActions = (offer) => html`
+    <${CopyButton} compact label="Copy download command" text=${`fileswarm get ${offer.content}`} />
+    ${operator &&
+    html`<button type="button" class="quiet small" title="Remove" aria-label="Remove ${offer.name}" onClick=${() => removeOffer(offer).then(list.refresh)}>
+      <${Icon} name="trash" />
+    </button>`}
+  `;
+  const empty = q
+    ? html`<${Empty} title="No file matches">Search matches the beginnings of words. Try fewer or shorter words.<//>`
+    : html`<${Empty} icon="file" title="No files yet">Offer one from any member.<${Command} text="fileswarm offer FILE" /><//>`;
+  return html`
+    <${ViewHeader} title="Files" />
+    <div class="toolbar">
+      <${SearchField} label="Search files" value=${q} onSearch=${(/** @type {string} */ text) => setParams({ q: text })} />
+      <span class="muted" role="status">${describeLength(list, 'file')}</span>
+    </div>
+    <${Card} flush>
+      <${ListTable}
+        label="Files"
+        list=${list}
+        rowKey=${(/** @type {Offer} */ offer) => `${offer.owner}/${offer.content}/${offer.name}`}
+        columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: '5rem', actions: true, render: renderActions }]}
+        defaultSort=${{ key: 'name' }}
+        empty=${empty}
+      />
+    <//>
+  `;
+}
+
+/**
+ * Counting copies costs the tracker a query for each file, so only rendered rows ask.
+ *
+ * @param {{content: string, withUnit: boolean}} props
+ */
+function LiveCopies({ content, withUnit }) {
+  /**
+   * @param {AbortSignal} signal
+   * @returns {Promise<Content>}
+   */
+  async function load(signal) {
+    await new Promise((resolve) => setTimeout(resolve, COPIES_DELAY_MILLIS));
+    return request('GET', ['contents', content], { signal });
+  }
+
+  const { data } = usePoll(load, COPIES_REFRESH_MILLIS, [content]);
+  if (!data) return html`<span class="muted">…</span>`;
+  return html`
+    <span title="${data.holders} online with at least a part, ${data.completeHolders} with all of it">
+      <${Copies} copies=${data.completeHolders} withUnit=${withUnit} />
+    </span>
+  `;
+}

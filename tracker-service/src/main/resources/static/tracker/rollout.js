@@ -1,0 +1,137 @@
+// One rollout, live: failures first, then the totals, then every machine.
+
+import { Command, CopyButton } from '/kit/copy.js';
+import { ago, count, number, rate, shellWord, size } from '/kit/format.js';
+import { Icon } from '/kit/icon.js';
+import { sortBy } from '/kit/order.js';
+import { usePoll } from '/kit/poll.js';
+import { html } from '/kit/preact.js';
+import { href } from '/kit/router.js';
+import { Card, Facts, ViewHeader } from '/kit/shell.js';
+import { Empty, Notice } from '/kit/status.js';
+import { retryRollout } from './actions.js';
+import { readList, request, statusOf } from './api.js';
+import { Copies } from './copies.js';
+import { Pending } from './list.js';
+import { Machines, useMachineLink } from './machines.js';
+import { useSession } from './session.js';
+import { RolloutBadge, StateBar } from './states.js';
+
+/** @import { Rollout, Subscriber } from './api.js' */
+
+const REFRESH_MILLIS = 1_000;
+const MAX_SHOWN_REASONS = 5;
+const MAX_NAMES_PER_REASON = 8;
+
+/** @param {{owner: string, name: string, tag: string}} props */
+export function RolloutView({ owner, name, tag }) {
+  const { data, error, refresh } = usePoll((signal) => load(['rollouts', owner, name, tag], signal), REFRESH_MILLIS);
+  const title = `${owner}/${name}:${tag}`;
+  const crumbs = [{ label: 'Rollouts', href: href(['rollouts']) }];
+  if (!data || statusOf(error) === 404) {
+    return html`
+      <${ViewHeader} title=${title} crumbs=${crumbs} />
+      <${Card} flush><${Pending} what="the rollout" error=${error} /><//>
+    `;
+  }
+
+  const { rollout, machines } = data;
+  const subscribe = `fileswarm subscribe ${shellWord(title)} --into FOLDER`;
+  return html`
+    <${ViewHeader} title=${title} crumbs=${crumbs} badge=${html`<${RolloutBadge} rollout=${rollout} />`} subtitle=${describePhase(rollout)}>
+      <a class="button" href=${href(['artifacts', owner, name])}><${Icon} name="package" />Versions</a>
+      <${CopyButton} label="Copy subscribe command" text=${subscribe} />
+    <//>
+    ${rollout.status === 'failed' && html`<${Failures} rollout=${rollout} machines=${machines} onRetry=${refresh} />`}
+    <${Totals} rollout=${rollout} machines=${machines} />
+    ${machines.length > 0
+      ? html`<${Machines} machines=${machines} />`
+      : html`<${Card} flush>
+          <${Empty} icon="machine" title="No machine subscribes to this tag">Run this on each machine that should follow it.<${Command} text=${subscribe} /><//>
+        <//>`}
+  `;
+}
+
+/**
+ * @param {string[]} path
+ * @param {AbortSignal} signal
+ * @returns {Promise<{rollout: Rollout, machines: Subscriber[]}>}
+ */
+async function load(path, signal) {
+  const [rollout, subscribers] = await Promise.all([request('GET', path, { signal }), readList([...path, 'subscribers'], { signal })]);
+  const machines = sortBy(/** @type {Subscriber[]} */ (subscribers.items), (machine) => machine.peer);
+  // The two responses are from different instants. Counting here keeps the totals and the cells in agreement.
+  const counts = { failed: 0, live: 0, staged: 0, downloading: 0, waiting: 0, offline: 0 };
+  for (const { state } of machines) counts[state]++;
+  return { rollout: { ...rollout, counts, subscribers: machines.length }, machines };
+}
+
+/**
+ * @param {Rollout} rollout
+ * @returns {string}
+ */
+function describePhase({ phase, status, version }) {
+  if (phase === 'halted') return `Halted. No further machine switches to version ${version}.`;
+  if (phase === 'staging') return `All machines download version ${version} before any of them switches.`;
+  if (phase === 'canary') return `The canaries switch to version ${version} first. The others follow once all canaries are live.`;
+  if (status === 'complete') return `Version ${version} is live. Machines that are offline catch up when they return.`;
+  return `Each machine switches to version ${version} as soon as it has downloaded it.`;
+}
+
+/** @param {{rollout: Rollout, machines: Subscriber[], onRetry: () => void}} props */
+function Failures({ rollout, machines, onRetry }) {
+  const { operator } = useSession().overview;
+  const machineLink = useMachineLink();
+  const failed = machines.filter((machine) => machine.state === 'failed');
+  const byReason = Map.groupBy(failed, (machine) => machine.reason || 'The machine gave no reason.');
+  const groups = sortBy([...byReason], ([, group]) => group.length, true);
+  const action = operator
+    ? html`<button type="button" onClick=${() => retryRollout(rollout).then(onRetry)}><${Icon} name="refresh" />Retry</button>`
+    : html`<a class="button" href=${href(['sign-in'], { next: location.hash })}>Sign in to retry</a>`;
+
+  /** @param {[string, Subscriber[]]} group */
+  const renderGroup = ([reason, group]) => html`
+    <div class="failure" key=${reason}>
+      <div class="row">
+        ${group.slice(0, MAX_NAMES_PER_REASON).map(({ peer }) => html`<a href=${machineLink(peer)}>${peer}</a>`)}
+        ${group.length > MAX_NAMES_PER_REASON && html`<span>and ${number(group.length - MAX_NAMES_PER_REASON)} more</span>`}
+      </div>
+      <p class="reason clamped mono" dir="auto">${reason}</p>
+    </div>
+  `;
+  const title = failed.length > 0 ? `${count(failed.length, 'machine')} failed` : 'A machine failed and has since left the rollout';
+  return html`
+    <${Notice} tone="danger" title=${title} actions=${action}>
+      ${groups.slice(0, MAX_SHOWN_REASONS).map(renderGroup)}
+      ${groups.length > MAX_SHOWN_REASONS &&
+      html`<p class="failure">${count(groups.length - MAX_SHOWN_REASONS, 'more reason')}: open a failed machine below.</p>`}
+    <//>
+  `;
+}
+
+/** @param {{rollout: Rollout, machines: Subscriber[]}} props */
+function Totals({ rollout, machines }) {
+  const { version, previous, canary, together, attempt, counts } = rollout;
+  const speed = machines.reduce((sum, machine) => sum + (machine.state === 'downloading' ? (machine.bytesPerSecond ?? 0) : 0), 0);
+  const received = machines.reduce((sum, machine) => sum + (machine.bytesReceived ?? 0), 0);
+  const strategy = [canary && `Canary ${canary}`, together && 'Together'].filter(Boolean).join(', ');
+  const facts = [
+    ['Version', previous ? `v${previous} → v${version}` : `v${version}`],
+    ['Size', size(rollout.size)],
+    strategy && ['Strategy', strategy],
+    ['Started', ago(rollout.startedAt)],
+    attempt > 0 && ['Retries', number(attempt)],
+    ['Copies online', html`<${Copies} copies=${rollout.completeCopies} />`],
+    received > 0 && ['Transferred', size(received)],
+    counts.downloading > 0 && ['Total speed', rate(speed)],
+  ];
+  return html`
+    <${Card}>
+      <div class="totals">
+        <p class="live-count"><b>${number(counts.live)}</b> of ${count(machines.length, 'machine')} live</p>
+        <${Facts} items=${facts} />
+      </div>
+      <${StateBar} counts=${counts} />
+    <//>
+  `;
+}

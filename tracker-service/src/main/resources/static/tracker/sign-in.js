@@ -1,0 +1,47 @@
+import { html, useState } from '/kit/preact.js';
+import { navigate, useRoute } from '/kit/router.js';
+import { Card, ViewHeader } from '/kit/shell.js';
+import { Notice } from '/kit/status.js';
+import { signIn } from './session.js';
+
+/** @param {{tracker: import('./api.js').Tracker, onSignIn: () => Promise<void>}} props */
+export function SignInView({ tracker, onSignIn }) {
+  const { path, params } = useRoute();
+  const [problem, setProblem] = useState('');
+
+  /** @param {SubmitEvent & {currentTarget: HTMLFormElement}} event */
+  async function submit(event) {
+    event.preventDefault();
+    try {
+      await signIn(tracker, String(new FormData(event.currentTarget).get('token')).trim());
+    } catch (error) {
+      setProblem(/** @type {Error} */ (error).message);
+      return;
+    }
+    await onSignIn();
+    const next = params.get('next') ?? '';
+    if (path[0] === 'sign-in') navigate(/^#\/(?!sign-in)/.test(next) ? next : '#/');
+  }
+
+  const purpose = tracker.open
+    ? 'Operators can ban and remove members, remove files and artifacts, and retry rollouts.'
+    : 'This tracker is for members only.';
+  return html`
+    <div class="single-column stack">
+      <${ViewHeader} title="Sign in" subtitle=${purpose} />
+      <${Card}>
+        <form class="stack" onSubmit=${submit}>
+          <label class="field">
+            Operator token
+            <input type="password" name="token" required autofocus autocomplete="off" aria-describedby="token-help" />
+          </label>
+          <p id="token-help" class="muted">
+            It is in the file <kbd>operator-token</kbd> in the tracker's data folder. You stay signed in until you close this tab.
+          </p>
+          ${problem && html`<${Notice} tone="danger">${problem}<//>`}
+          <div><button class="primary">Sign in</button></div>
+        </form>
+      <//>
+    </div>
+  `;
+}
