@@ -2,7 +2,6 @@ package dev.fileswarm.tracker.peer;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -20,14 +19,14 @@ public final class OutageGrace {
     /** One heartbeat interval. A peer that renews on schedule outlasts a shorter gap on the lease that it has. */
     static final Duration MAX_GAP = Duration.ofSeconds(10);
 
-    private @Nullable Instant firstResponse;
+    private Instant reachableSince = Instant.EPOCH;
     private @Nullable Instant lastResponse;
     private @Nullable Instant recoveredAt;
 
     /** Records a response of the store. The caller polls far more often than {@link #MAX_GAP}. */
     synchronized void storeResponded(Instant now) {
-        if (firstResponse == null) firstResponse = now;
-        if (lastResponse != null && now.isAfter(lastResponse.plus(MAX_GAP))) recoveredAt = now;
+        if (!isReachable(now)) reachableSince = now;
+        if (lastResponse != null && !isReachable(now)) recoveredAt = now;
         lastResponse = now;
     }
 
@@ -41,9 +40,11 @@ public final class OutageGrace {
      * or this tracker's start, unless the peer has been seen since.
      */
     public synchronized boolean excuses(Instant lastSeenAt, Instant now) {
-        if (lastResponse == null || now.isAfter(lastResponse.plus(MAX_GAP))) return true;
-        Instant reachableSince = Objects.requireNonNullElse(recoveredAt, firstResponse);
-        return lastSeenAt.isBefore(reachableSince) && isWithinLease(reachableSince, now);
+        return !isReachable(now) || (lastSeenAt.isBefore(reachableSince) && isWithinLease(reachableSince, now));
+    }
+
+    private boolean isReachable(Instant now) {
+        return lastResponse != null && !now.isAfter(lastResponse.plus(MAX_GAP));
     }
 
     private static boolean isWithinLease(Instant start, Instant now) {

@@ -13,6 +13,7 @@ import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -60,10 +61,12 @@ class SubscriptionStore implements StoreIndexes {
                         members.stream().map(Membership::name).toList())
                 .stream()
                 .collect(Collectors.toMap(SubscriptionsDocument::member, Function.identity()));
-        return members.stream()
-                .distinct()
-                .filter(member -> found.containsKey(member.text()))
-                .collect(Collectors.toMap(Function.identity(), member -> found.get(member.text())));
+        Map<Membership, SubscriptionsDocument> sets = new HashMap<>();
+        for (Membership member : members) {
+            SubscriptionsDocument set = found.get(member.text());
+            if (set != null) sets.put(member, set);
+        }
+        return sets;
     }
 
     /** The memberships whose subscriptions cover a tag, each once. */
