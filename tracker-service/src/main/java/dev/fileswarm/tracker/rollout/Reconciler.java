@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
@@ -46,12 +46,12 @@ class Reconciler {
 
     /** Creates or advances the record as needed. Empty if the tag does not exist. */
     Optional<Rollout> reconcile(TagId id) {
-        return update(id, UnaryOperator.identity());
+        return update(id, (rollout, _) -> rollout);
     }
 
     /** Starts the next attempt. Empty if the tag does not exist. */
     Optional<Rollout> retry(TagId id) {
-        return update(id, RolloutState::retry);
+        return update(id, RolloutDocument::retried);
     }
 
     /** Reconciles those of the tags whose record is missing, outdated or gated. The others cost one query in all. */
@@ -68,7 +68,7 @@ class Reconciler {
         }
     }
 
-    private Optional<Rollout> update(TagId id, UnaryOperator<RolloutState> request) {
+    private Optional<Rollout> update(TagId id, BiFunction<RolloutDocument, List<Subscriber>, RolloutDocument> request) {
         while (true) {
             // The record is read first, so that what replaces it is never derived from older data.
             RolloutDocument stored = store.find(id).orElse(null);
@@ -78,7 +78,7 @@ class Reconciler {
             RolloutDocument current = stored != null && stored.counter() == tag.counter()
                     ? stored
                     : RolloutDocument.start(tag, all, clock.instant());
-            RolloutDocument requested = current.with(request.apply(current.state()));
+            RolloutDocument requested = request.apply(current, all);
             RolloutDocument next =
                     requested.with(requested.state().advance(tag.strategy(), participants(requested, all)));
             if (!next.equals(stored)) {

@@ -33,10 +33,10 @@ record Report(
                 null);
     }
 
-    /** What the report means for a rollout. One about another move, or a failure before a retry, counts as waiting. */
+    /** What the report means for a rollout. One about another move, or a failure in another attempt, counts as waiting. */
     Report in(RolloutDocument rollout) {
         boolean isOutdated =
-                counter != rollout.counter() || (state == SubscriberState.FAILED && attempt < rollout.attempt());
+                counter != rollout.counter() || (state == SubscriberState.FAILED && attempt != rollout.attempt());
         return isOutdated ? waiting(rollout, liveVersion) : this;
     }
 

@@ -14,7 +14,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param id see {@link TagId#key}
  * @param counter the counter of the tag move
  * @param revision the number of updates since that move
- * @param required the subscribers that were online at the start, in lower case
+ * @param required the subscribers that were online at the start or the last retry, in lower case
  */
 @Document(RolloutStore.ROLLOUTS)
 record RolloutDocument(
@@ -29,12 +29,33 @@ record RolloutDocument(
         List<String> canaries) {
 
     static RolloutDocument start(CurrentTag tag, List<Subscriber> subscribers, Instant now) {
-        List<String> online = subscribers.stream()
+
+        Phase first = RolloutState.start(tag.strategy()).phase();
+        return new RolloutDocument(
+                tag.id().key(), tag.counter(), 0, now, online(subscribers), first, null, 0, List.of());
+    }
+
+    /** The next attempt, which requires the subscribers that are online now. */
+    RolloutDocument retried(List<Subscriber> subscribers) {
+        List<String> online = online(subscribers);
+        RolloutState next = state().retry(online);
+        return new RolloutDocument(
+                id,
+                counter,
+                revision + 1,
+                startedAt,
+                online,
+                next.phase(),
+                next.haltedIn(),
+                next.attempt(),
+                next.canaries());
+    }
+
+    private static List<String> online(List<Subscriber> subscribers) {
+        return subscribers.stream()
                 .filter(subscriber -> subscriber.peer().online())
                 .map(Subscriber::key)
                 .toList();
-        Phase first = RolloutState.start(tag.strategy()).phase();
-        return new RolloutDocument(tag.id().key(), tag.counter(), 0, now, online, first, null, 0, List.of());
     }
 
     RolloutState state() {

@@ -38,6 +38,10 @@ record RolloutState(Phase phase, @Nullable Phase haltedIn, int attempt, List<Str
         boolean is(SubscriberState other) {
             return state == other;
         }
+
+        boolean hasVersion() {
+            return is(SubscriberState.STAGED) || is(SubscriberState.LIVE);
+        }
     }
 
     static RolloutState start(Strategy strategy) {
@@ -53,9 +57,10 @@ record RolloutState(Phase phase, @Nullable Phase haltedIn, int attempt, List<Str
         };
     }
 
-    /** Starts the next attempt, in which earlier failures no longer count. */
-    RolloutState retry() {
-        return new RolloutState(Objects.requireNonNullElse(haltedIn, phase), null, attempt + 1, canaries);
+    /** Starts the next attempt, in which earlier failures no longer count, and canaries that are not online are replaced. */
+    RolloutState retry(List<String> online) {
+        List<String> present = canaries.stream().filter(online::contains).toList();
+        return new RolloutState(Objects.requireNonNullElse(haltedIn, phase), null, attempt + 1, present);
     }
 
     boolean maySwitch(String name) {
@@ -66,8 +71,7 @@ record RolloutState(Phase phase, @Nullable Phase haltedIn, int attempt, List<Str
         if (participants.stream().anyMatch(one -> one.is(SubscriberState.FAILED))) return halt();
         List<Participant> online =
                 participants.stream().filter(Participant::online).toList();
-        boolean isStaged = !online.isEmpty()
-                && online.stream().allMatch(one -> one.is(SubscriberState.STAGED) || one.is(SubscriberState.LIVE));
+        boolean isStaged = !online.isEmpty() && online.stream().allMatch(Participant::hasVersion);
         return isStaged ? to(afterStaging(strategy), canaries).advance(strategy, participants) : this;
     }
 
@@ -83,11 +87,14 @@ record RolloutState(Phase phase, @Nullable Phase haltedIn, int attempt, List<Str
                 next.stream().map(Participant::name).sorted().toList());
     }
 
-    /** Keeps the canaries that are online or live, and fills the other places from online subscribers that have not failed. */
+    /**
+     * Keeps the canaries that are online or have the version, and fills the other places from online subscribers that have not
+     * failed. The version may be why a canary went offline, so replacing that one could take down one machine after another.
+     */
     private static List<Participant> chooseCanaries(
             Strategy strategy, List<Participant> participants, Set<String> chosen) {
         List<Participant> kept = participants.stream()
-                .filter(one -> chosen.contains(one.name()) && (one.online() || one.is(SubscriberState.LIVE)))
+                .filter(one -> chosen.contains(one.name()) && (one.online() || one.hasVersion()))
                 .toList();
         List<Participant> candidates = participants.stream()
                 .filter(one -> !chosen.contains(one.name()) && one.online() && !one.is(SubscriberState.FAILED))

@@ -26,10 +26,11 @@ class RolloutStateTest {
             live canaries release                | false    | 2      | CANARY   | a b      | a=live -b=live c=waiting    | RELEASED | a b
             a failed canary halts                | false    | 2      | CANARY   | a b      | a=live -b=failed c=staged   | HALTED   | a b
             another failure does not             | false    | 1      | CANARY   | a        | a=staged b=failed           | CANARY   | a
-            an offline canary is replaced        | false    | 1      | CANARY   | a        | -a=staged b=staged          | CANARY   | b
+            an offline canary is replaced        | false    | 1      | CANARY   | a        | -a=downloading b=staged     | CANARY   | b
+            unless it may have switched          | false    | 1      | CANARY   | a        | -a=staged b=staged          | CANARY   | a
             an unsubscribed canary is replaced   | false    | 1      | CANARY   | a        | b=staged                    | CANARY   | b
-            a failed subscriber is not chosen    | false    | 1      | CANARY   | a        | -a=staged b=failed          | CANARY   |
-            a share that shrinks still replaces  | false    | 50%    | CANARY   | a b      | a=live -b=staged c=staged   | CANARY   | a c
+            a failed subscriber is not chosen    | false    | 1      | CANARY   | a        | -a=waiting b=failed         | CANARY   |
+            a share that shrinks still replaces  | false    | 50%    | CANARY   | a b      | a=live -b=waiting c=staged  | CANARY   | a c
             too few subscribers are all canaries | false    | 5      | CANARY   |          | a=waiting b=waiting         | CANARY   | a b
             a newcomer fills a free place        | false    | 2      | CANARY   | a        | a=staged b=waiting          | CANARY   | a b
             a failure halts nothing once released| false    | 1      | RELEASED | a        | a=failed b=failed           | RELEASED | a
@@ -83,7 +84,8 @@ class RolloutStateTest {
                 .advance(new Strategy("1", true, null), List.of(participant("a=failed")));
 
         assertThat(halted.maySwitch("a")).isFalse();
-        assertThat(halted.retry()).isEqualTo(new RolloutState(gate, null, 1, List.of("a")));
+        assertThat(halted.retry(List.of("a", "b"))).isEqualTo(new RolloutState(gate, null, 1, List.of("a")));
+        assertThat(halted.retry(List.of("b")).canaries()).isEmpty();
     }
 
     private static List<String> canaries(String canary, List<RolloutState.Participant> fleet) {
