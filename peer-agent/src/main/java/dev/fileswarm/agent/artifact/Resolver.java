@@ -168,8 +168,16 @@ final class Resolver {
             throws AgentException, IOException {
         if (!asked.selector().equals(new Reference.Tag(move.name()))) throw Verifier.wrongAnswer(asked.toString());
         verifiers.get().verify(asked, move);
-        if (known.isPresent() && known.get().supersedes(move.counter())) throw replayed(asked, move, known.get());
+        if (known.isPresent() && (known.get().supersedes(move.counter()) || isReusedCounter(move, known.get()))) {
+            throw replayed(asked, move, known.get());
+        }
         history.record(move);
+    }
+
+    /** A removed writer may still sign up to its last counter, and must not redirect the move that has that counter. */
+    private static boolean isReusedCounter(SignedTag move, VersionHistory.Entry known) {
+        return move.counter() == known.counter()
+                && move.version().number() != known.version().number();
     }
 
     private SignedVersion version(PeerName owner, ArtifactName name, Reference.Version wanted)

@@ -60,6 +60,19 @@ public record Subscription(
 
     /** Whether both cannot exist on one machine: a tag has one folder, and a folder one subscription. */
     public boolean conflictsWith(Subscription other) {
-        return pattern().equals(other.pattern()) || folder.equals(other.folder);
+        return pattern().equals(other.pattern())
+                || folder.equals(other.folder)
+                || fillsFolderOf(other)
+                || other.fillsFolderOf(this);
+    }
+
+    /** Whether this is a wildcard that would put another tag of the other's artifact into the other's folder. */
+    private boolean fillsFolderOf(Subscription other) {
+        TagPattern named = other.pattern();
+        return named.name() != null
+                && pattern().owner().equals(named.owner())
+                && !pattern().tag().equals(named.tag())
+                && pattern().name() == null
+                && folderOf(named.name()).equals(other.folderPath());
     }
 }

@@ -77,17 +77,11 @@ final class Followers {
         return Optional.ofNullable(followers.get(reference));
     }
 
-    /** A subscription by name takes precedence over a wildcard, for its tag and for its folder. */
+    /** A subscription by name takes precedence over a wildcard. */
     @GuardedBy("this")
     private @Nullable Subscription subscriptionFor(Reference reference) {
         TagPattern named = TagPattern.parse(reference.toString());
-        Subscription wildcard = subscriptions.get(named.wildcard());
-        if (wildcard == null || subscriptions.containsKey(named)) return subscriptions.get(named);
-        Path folder = wildcard.folderOf(reference.name());
-        return subscriptions.values().stream()
-                        .anyMatch(other -> other.folderPath().equals(folder))
-                ? null
-                : wildcard;
+        return subscriptions.getOrDefault(named, subscriptions.get(named.wildcard()));
     }
 
     @GuardedBy("this")

@@ -104,6 +104,17 @@ class WritersTest {
     }
 
     @Test
+    void aRemovedWriterCannotRedirectItsLastMove() throws Exception {
+        push(ci, 1);
+        push(ci, 2);
+        SignedTag last = lastMove();
+        anna.removeWriter(MODEL, CI);
+        ben.accept(MODEL, last);
+
+        assertRefused("tag-replayed", move(last.counter(), "ci", cisKey, version(1, "ci", cisKey)));
+    }
+
+    @Test
     void aRecordMustBeSignedWithTheKeyThatTheOwnerListed() {
         TestSigner other = TestSigner.fresh();
 

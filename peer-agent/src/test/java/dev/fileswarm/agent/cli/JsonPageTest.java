@@ -117,7 +117,7 @@ class JsonPageTest {
             check(anna, "unsubscribe", "anna/model");
             tracker.rollouts.play(Step.of("released", "web downloading"), Step.of("released", "web live"));
             check(anna, "rollback", "model", "--wait");
-            check(anna, "rollout", "start", "model:beta", "--canary", "1", "--wait");
+            check(anna, "rollout", "start", "model:beta", "--tag", "latest", "--canary", "1", "--wait");
             check(anna, "rollout", "status", "model");
             check(anna, "rollout", "retry", "model");
             check(anna, "push", model.toString(), "--wait");

@@ -6,7 +6,6 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.store.SmallDisk;
@@ -204,20 +203,15 @@ class SubscribedVersionsTest extends SubscriberFixture {
     }
 
     @Test
-    void a_wildcard_leaves_the_folder_of_another_subscription_alone() throws Exception {
-        ben().subscribe(Subscription.of("anna/*", folder.toString()));
-        into = folder.resolve("app");
-        ben().subscribe(Subscription.of(APP + ":stable", into.toString()));
-        push("one");
-        agents.push(source, "other");
-        tracker.release(APP);
-        tracker.release("anna/other");
+    void a_wildcard_and_another_tag_cannot_share_a_folder() throws Exception {
+        ben().subscribe(Subscription.of("anna/*", into.toString()));
+        String shared = into.resolve("app").toString();
 
-        await(State.LIVE, 1);
-        assertThat(ben().list())
-                .extracting(SubscriptionStatus::artifact)
-                .containsExactly("anna/other", APP + ":stable");
-        assertThat(into).isEmptyDirectory();
+        assertThat(TreeAgents.failureOf(() -> ben().subscribe(Subscription.of(APP + ":stable", shared)))
+                        .code())
+                .isEqualTo("subscription-conflict");
+        ben().subscribe(Subscription.of(APP, shared));
+        assertThat(ben().list()).hasSize(2);
     }
 
     @Test

@@ -62,7 +62,10 @@ public final class RolloutCommand extends Command {
                     "For start, the version: [OWNER/]NAME[:VERSION or :TAG]. Otherwise the tag: [OWNER/]NAME[:TAG].")
     String name = "";
 
-    @Option(names = "--tag", paramLabel = "TAG", description = "With start: the tag to move (default: latest).")
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            description = "With start: the tag to move (default: latest, unless REF names another).")
     @Nullable
     String movedTag;
 
@@ -99,6 +102,13 @@ public final class RolloutCommand extends Command {
     }
 
     private void start(Reference version, Goal goal) throws IOException, AgentException, InterruptedException {
+        if (movedTag == null
+                && version.selector() instanceof Reference.Tag source
+                && !source.equals(Reference.Tag.LATEST)) {
+            throw CommandFailure.usage(
+                    "name the tag that is to move to the version of " + version,
+                    "add --tag " + source + " to roll that tag out again, or --tag latest to promote it");
+        }
         String tag = Objects.requireNonNullElse(movedTag, Reference.Tag.LATEST.name());
         RolloutRequest request = new RolloutRequest(version.toString(), tag, strategy.strategy());
         TagMoves.follow(

@@ -292,6 +292,7 @@ class RolloutCommandsTest {
                 "rollout status NAME:v1                     | 2 | fileswarm rollout start NAME:v1",
                 "rollout status NAME:lates                  | 3 | did you mean anna/NAME?",
                 "rollout start NAME:v9                      | 3 | fileswarm versions anna/NAME",
+                "rollout start NAME:stable                  | 2 | add --tag stable",
                 "rollout start NAME --tag v2                | 2 | invalid tag",
                 "rollout retry xNAME                        | 3 | did you mean anna/NAME?",
                 "rollback NAME                              | 1 | fileswarm rollout start anna/NAME:VERSION",
