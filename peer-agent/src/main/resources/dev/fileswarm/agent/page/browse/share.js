@@ -2,7 +2,7 @@
 
 import { Command, CopyButton } from '/kit/copy.js';
 import { Dialog } from '/kit/dialog.js';
-import { moment } from '/kit/format.js';
+import { moment, shellWord } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
 import { post } from '/page/agent/api.js';
@@ -39,15 +39,6 @@ export function ShareButtons({ item, compact = false }) {
  * @param {Wanted} item
  */
 function commandFor(item) {
-  if ('reference' in item) return `fileswarm get ${quote(item.reference)}`;
-  return `fileswarm get ${item.content} -o ${quote(item.name.replace(/^[-@~]/, './$&'))}`;
-}
-
-/**
- * Quotes a word for a POSIX shell.
- *
- * @param {string} word
- */
-function quote(word) {
-  return /^[\w./:-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  if ('reference' in item) return `fileswarm get ${shellWord(item.reference)}`;
+  return `fileswarm get ${item.content} -o ${shellWord(item.name.replace(/^[-@~]/, './$&'))}`;
 }
