@@ -14,24 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes the HTML page of a folder, whose relative links rclone and wget can follow. */
 final class Listing {
     private static final int BUFFER_CHARS = 32 << 10;
-    private static final String HEAD = """
-            <!DOCTYPE html>
-            <html lang="en">
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <title>%1$s</title>
-            <style>
-            :root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif; }
-            body { max-width: 50rem; margin: 1rem auto; padding: 0 1rem; overflow-wrap: anywhere; }
-            h1 { font-size: 1.25rem; }
-            table { width: 100%%; border-collapse: collapse; }
-            td { padding: .4rem 0; border-top: 1px solid #8884; }
-            td + td { padding-left: 1rem; text-align: right; white-space: nowrap; }
-            </style>
-            <h1>%1$s</h1>
-            <table>
-            """;
-
     /**
      * One line of a listing.
      *
@@ -66,10 +48,30 @@ final class Listing {
             return;
         }
         Writer page = new BufferedWriter(new OutputStreamWriter(exchange.body(), StandardCharsets.UTF_8), BUFFER_CHARS);
-        page.write(HEAD.formatted(escape(title)));
+        page.write(head(title));
         for (Iterator<Row> iterator = rows.iterator(); iterator.hasNext(); ) page.write(html(iterator.next()));
         page.write("</table>\n");
         page.flush();
+    }
+
+    private static String head(String title) {
+        return """
+            <!DOCTYPE html>
+            <html lang="en">
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <title>%1$s</title>
+            <style>
+            :root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif; }
+            body { max-width: 50rem; margin: 1rem auto; padding: 0 1rem; overflow-wrap: anywhere; }
+            h1 { font-size: 1.25rem; }
+            table { width: 100%%; border-collapse: collapse; }
+            td { padding: .4rem 0; border-top: 1px solid #8884; }
+            td + td { padding-left: 1rem; text-align: right; white-space: nowrap; }
+            </style>
+            <h1>%1$s</h1>
+            <table>
+            """.formatted(escape(title));
     }
 
     private static String html(Row row) {

@@ -53,6 +53,7 @@ class GatewayCacheTest {
     private Path folder;
     private int seed;
 
+    @SuppressWarnings("ArrayRecordComponent") // Never compared or hashed.
     private record Offered(String name, byte[] bytes, ContentId id) {
         String path() {
             return "/files/" + name;

@@ -75,7 +75,7 @@ final class TestGateway implements AutoCloseable {
     Socket connect(String path, String host) throws IOException {
         Socket socket = new Socket();
         socket.setReceiveBufferSize(64 << 10);
-        socket.connect(new InetSocketAddress("127.0.0.1", address.port()));
+        socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), address.port()));
         String request = "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return socket;

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.bson.Document;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.data.mongodb.core.MongoOperations;
@@ -59,12 +60,12 @@ public class OfferTotals {
     }
 
     private List<Document> pageAfter(String id) {
-        return mongo.execute(
+        return Objects.requireNonNull(mongo.execute(
                 OfferStore.OFFERS,
                 offers -> OneAnswer.of(PAGE_SIZE, offers.find(Filters.gt("_id", id)))
                         .projection(Projections.include("member", "sizeBytes"))
                         .sort(Sorts.ascending("_id"))
-                        .into(new ArrayList<>()));
+                        .into(new ArrayList<>())));
     }
 
     /** Owners state their own sizes, so a sum can overflow. */

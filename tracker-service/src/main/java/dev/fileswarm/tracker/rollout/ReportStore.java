@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.bson.conversions.Bson;
@@ -50,7 +51,8 @@ class ReportStore implements StoreIndexes {
     }
 
     long countIn(SubscriberState state) {
-        return mongo.execute(REPORTS, all -> all.countDocuments(Filters.eq("state", state.name())));
+        return Objects.requireNonNull(
+                mongo.execute(REPORTS, all -> all.countDocuments(Filters.eq("state", state.name()))));
     }
 
     /** The tags that have a report. */
@@ -89,8 +91,8 @@ class ReportStore implements StoreIndexes {
     }
 
     private List<ReportDocument> find(Bson filter) {
-        return mongo.execute(
-                REPORTS, all -> all.find(filter).map(ReportDocument::of).into(new ArrayList<>()));
+        return Objects.requireNonNull(mongo.execute(
+                REPORTS, all -> all.find(filter).map(ReportDocument::of).into(new ArrayList<>())));
     }
 
     private void delete(Bson filter) {

@@ -123,6 +123,6 @@ record RolloutState(Phase phase, @Nullable Phase haltedIn, int attempt, List<Str
     }
 
     private RolloutState halt() {
-        return new RolloutState(Phase.HALTED, phase, attempt, canaries);
+        return new RolloutState(/* phase= */ Phase.HALTED, /* haltedIn= */ phase, attempt, canaries);
     }
 }

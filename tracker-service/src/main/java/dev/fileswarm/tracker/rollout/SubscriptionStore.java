@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,12 +72,12 @@ class SubscriptionStore implements StoreIndexes {
 
     /** The memberships whose subscriptions cover a tag, each once. */
     List<String> membersCovering(TagId tag) {
-        return mongo.execute(
+        return Objects.requireNonNull(mongo.execute(
                 SUBSCRIPTIONS,
                 all -> all.find(Filters.in("keys", Subscription.keysCovering(tag)))
                         .projection(Projections.include("member"))
                         .map(found -> found.getString("member"))
-                        .into(new ArrayList<>()));
+                        .into(new ArrayList<>())));
     }
 
     /** By peer, starting at the name {@code from}. With an owner, only the peers that follow it. */
