@@ -1,19 +1,8 @@
 package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.artifact.Artifacts;
-import dev.fileswarm.agent.download.engine.PoolDialer;
 import dev.fileswarm.agent.download.job.JobManager;
-import dev.fileswarm.agent.download.targets.FormerFiles;
-import dev.fileswarm.agent.download.targets.HolderFinder;
-import dev.fileswarm.agent.download.targets.JobTargets;
 import dev.fileswarm.agent.download.targets.Meetings;
-import dev.fileswarm.agent.download.targets.OwnChunks;
-import dev.fileswarm.agent.download.targets.StreamDownloads;
-import dev.fileswarm.agent.download.targets.Transfers;
-import dev.fileswarm.agent.download.targets.TreeEstimates;
-import dev.fileswarm.agent.download.targets.TreeIndexes;
-import dev.fileswarm.agent.download.targets.TreeOwners;
-import dev.fileswarm.agent.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.offer.ContentNames;
 import dev.fileswarm.agent.offer.Holdings;
@@ -52,8 +41,6 @@ import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.store.StoreException;
-import dev.fileswarm.agent.subscription.Subscriptions;
-import dev.fileswarm.agent.subscription.TreeAccess;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.time.Timers;
 import dev.fileswarm.agent.tracker.Presence;
@@ -64,7 +51,6 @@ import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
-import dev.fileswarm.agent.transfer.DownLine;
 import dev.fileswarm.agent.transfer.KnownPeers;
 import dev.fileswarm.agent.transfer.Membership;
 import dev.fileswarm.agent.transfer.PeerPool;
@@ -77,23 +63,16 @@ import dev.fileswarm.agent.transport.Traffic;
 import dev.fileswarm.agent.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.transport.tcp.TcpTransport;
 import dev.fileswarm.agent.transport.udp.DatagramTransport;
-import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.TreeLibrary;
-import dev.fileswarm.agent.tree.share.TreePublisher;
-import dev.fileswarm.agent.tree.share.TreeSeeder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One running agent, from start to close: opens the store, listens for peers, goes online, serves and fetches.
@@ -101,8 +80,6 @@ import org.slf4j.LoggerFactory;
  * <p>What it is made of is opened in order and closed in the opposite one. Thread-safe.
  */
 public final class Agent implements AgentService, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Agent.class);
-
     /** How often shared files that nobody reads are looked at, for those that were changed or deleted, and disks that were away. */
     private static final Duration RECHECK = Duration.ofSeconds(20);
 
@@ -110,7 +87,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     private final AgentSettings settings;
     private final TrackerClient tracker;
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final OpenParts opened = new OpenParts();
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private final String trackerId;
     private final Standing standing;
@@ -124,12 +101,9 @@ public final class Agent implements AgentService, AutoCloseable {
     private final Shares shares;
     private final KnownPeers knownPeers;
     private final TreeLibrary treeLibrary;
-    private final Trees trees;
+    private final DownloadServices services;
     private final LeftOffers leftOffers;
     private final JobManager jobs;
-    private final StreamDownloads streams;
-    private final Subscriptions subscriptions;
-    private final Gateways gateways;
     private final People people;
     private final BanList bans;
     private final Monitor monitor;
@@ -144,52 +118,45 @@ public final class Agent implements AgentService, AutoCloseable {
         limit(settings.limits());
         boolean isComplete = false;
         try {
-            open(HomeLock.tryLock(settings.lockFile()).orElseThrow(() -> inUse(settings)));
+            opened.add(HomeLock.tryLock(settings.lockFile()).orElseThrow(() -> inUse(settings)));
             PeerIdentity identity = PeerIdentity.loadOrCreate(settings.keyFile());
             KnownCluster cluster = KnownCluster.find(tracker, settings.clusterFile());
             this.trackerId = cluster.trackerId();
-            Catalogue catalogue = open(Catalogue.open(settings.storeFolder()));
-            this.people = open(new People(settings.name(), settings.home(), tracker, catalogue, told));
+            Catalogue catalogue = opened.add(Catalogue.open(settings.storeFolder()));
+            this.people = opened.add(new People(settings.name(), settings.home(), tracker, catalogue, told));
             this.bans = new BanList(catalogue, tracker);
             ContentNames names = new ContentNames(this::sharedAs);
             Sharing sharing = new Sharing(told, names);
-            this.library = open(new Library(catalogue, sharing));
+            this.library = opened.add(new Library(catalogue, sharing));
             OfferSync offers = new OfferSync(tracker, settings.name(), library);
             this.standing = new Standing(sessions, told, offers, bans);
             told.useNames(names::of);
-            Timers timers = open(Timers.start("agent timers"));
+            Timers timers = opened.add(Timers.start("agent timers"));
             TcpTransport transport = new TcpTransport(identity, TcpSettings.standard(), timers, traffic);
             this.lanes = lanes();
-            this.pool = open(pool(cluster, identity, told, transport, timers));
-            open(people.start(pool, timers));
+            this.pool = opened.add(pool(cluster, identity, told, transport, timers));
+            opened.add(people.start(pool, timers));
             bans.onChange(pool::blocksChanged);
             this.duplicate = new DuplicateIdentity(settings.name(), identity.key(), transport, Clock.system());
-            this.listener = open(listen(transport));
+            this.listener = opened.add(listen(transport));
             this.extraAddresses = new ExtraAddresses(
                     settings.name(), tracker, () -> ExtraAddresses.candidates(settings), Clock.system());
             HostClaim claim = new HostClaim(settings, tracker);
             PresenceListener heard =
                     new PresenceListeners(duplicate, standing, people.heartbeats(), claim, extraAddresses);
             this.presence =
-                    open(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
+                    opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
             people.watch(presence);
             sharing.connect(presence.announcer(), pool, offers);
             for (SharedEntry entry : library.list()) sharing.held(entry.content());
-            this.shares = open(new Shares(library, offers, standing, told));
+            this.shares = opened.add(new Shares(library, offers, standing, told));
             Holdings holdings = new Holdings(library, sharing);
             Path store = settings.storeFolder();
-            this.treeLibrary = open(new TreeLibrary(store, holdings, told));
+            this.treeLibrary = opened.add(new TreeLibrary(store, holdings, told));
             treeLibrary.restore();
             told.useNames(content -> treeLibrary.nameOf(content).orElseGet(() -> names.of(content)));
-            this.leftOffers = open(new LeftOffers(catalogue, () -> library.countOffers() + treeLibrary.countPushed()));
-            UnfinishedFiles unfinished = open(new UnfinishedFiles(library, sharing));
-            DownLine line = new DownLine(traffic);
-            TreeOwners treeOwners = new TreeOwners();
-            HolderFinder finder = new HolderFinder(
-                    tracker, settings.name(), pool::peers, content -> people.owners(content, treeOwners.of(content)));
-            Transfers transfers =
-                    new Transfers(holdings, new OwnChunks(library::find), finder, new PoolDialer(pool), meetings, line);
-            TreeIndexes indexes = new TreeIndexes(store.resolve("indexes"), transfers, treeOwners);
+            this.leftOffers =
+                    opened.add(new LeftOffers(catalogue, () -> library.countOffers() + treeLibrary.countPushed()));
             Artifacts artifacts = new Artifacts(
                     tracker,
                     trackerId,
@@ -198,38 +165,23 @@ public final class Agent implements AgentService, AutoCloseable {
                     knownPeers,
                     catalogue,
                     Clock.system());
-            HeldTrees heldTrees = new HeldTrees(treeLibrary);
-            this.trees = new Trees(
-                    new TreePublisher(treeLibrary, artifacts),
-                    artifacts,
-                    indexes,
-                    new TreeEstimates(indexes, heldTrees));
-            this.streams = new StreamDownloads(transfers, indexes, store.resolve("streams"));
-            TreeSeeder seeder = new TreeSeeder(treeLibrary);
-            JobTargets targets = new JobTargets(unfinished, transfers, indexes, seeder, heldTrees);
-            this.jobs =
-                    open(new JobManager(catalogue, targets, new FormerFiles(catalogue, unfinished), line, told::say));
-            TreeAccess treeAccess = new TreeAccess(jobs, indexes, heldTrees, seeder);
-            this.subscriptions = open(new Subscriptions(
-                    settings.home(),
-                    settings.subscriptions(),
-                    tracker.subscriptions(),
-                    artifacts,
-                    treeAccess,
-                    told::say));
-            people.forwardEventsTo(subscriptions);
-            this.gateways = open(new Gateways(
-                    settings, new Gateways.Parts(tracker, people, artifacts, library, holdings, transfers)));
-            this.monitor = new Monitor(tracker, people, library, pool, jobs, gateways, told, store);
+            this.services = DownloadServices.open(
+                    settings,
+                    new DownloadServices.Storage(catalogue, library, sharing, holdings, treeLibrary),
+                    new DownloadServices.Network(tracker, artifacts, people, pool, meetings, traffic),
+                    told,
+                    opened);
+            this.jobs = services.jobs();
+            this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
             serveLeft();
-            recheckLater(open(Timers.start("recheck shared files")), this::recheckFiles);
-            recheckLater(open(Timers.start("recheck shared trees")), this::recheckTrees);
+            recheckLater(opened.add(Timers.start("recheck shared files")), this::recheckFiles);
+            recheckLater(opened.add(Timers.start("recheck shared trees")), this::recheckTrees);
             timers.every(HostClaim.PERIOD, claim::check);
             timers.every(ExtraAddresses.CHECK_INTERVAL, extraAddresses::checkInBackground);
             timers.after(ExtraAddresses.CHECK_INTERVAL, extraAddresses::start);
             isComplete = true;
         } finally {
-            if (!isComplete) closeAll();
+            if (!isComplete) opened.close();
         }
     }
 
@@ -278,13 +230,13 @@ public final class Agent implements AgentService, AutoCloseable {
     /** From now on downloads outlive this agent; those that an earlier one was at are gone on with, and what they left is checked. */
     public void goOn() {
         jobs.becomeLongLived();
-        subscriptions.start();
+        services.subscriptions().start();
         extraAddresses.start();
         serveLeft();
     }
 
     private int runningDownloads() {
-        return jobs.countRunning() + streams.countRunning();
+        return jobs.countRunning() + services.streams().countRunning();
     }
 
     private void serveLeft() {
@@ -293,7 +245,9 @@ public final class Agent implements AgentService, AutoCloseable {
 
     /** Whether others have left it something that nobody waits for: offers, or downloads that run. */
     public boolean isLeftWithMore() {
-        return leftOffers.areThere() || jobs.hasBackgroundWork() || subscriptions.needsAgent();
+        return leftOffers.areThere()
+                || jobs.hasBackgroundWork()
+                || services.subscriptions().needsAgent();
     }
 
     /** Waits until somebody has asked it to stop. */
@@ -369,7 +323,7 @@ public final class Agent implements AgentService, AutoCloseable {
     public FetchReport stream(FetchRequest request, OutputStream out, AgentListener told)
             throws AgentException, IOException, InterruptedException {
         noteClockSkew(told);
-        return DiskProblems.explaining(() -> streams.stream(request, out, told));
+        return DiskProblems.explaining(() -> services.streams().stream(request, out, told));
     }
 
     private void noteClockSkew(AgentListener told) {
@@ -398,17 +352,17 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public TreesService trees() {
-        return trees;
+        return services.trees();
     }
 
     @Override
     public SubscriptionsService subscriptions() {
-        return subscriptions;
+        return services.subscriptions();
     }
 
     @Override
     public Gateways gateway() {
-        return gateways;
+        return services.gateways();
     }
 
     @Override
@@ -430,7 +384,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public boolean stopUnlessNeeded() {
-        if (gateways.isRunning()) return false;
+        if (services.gateways().isRunning()) return false;
         if (isLeftWithMore() || runningDownloads() > 0 || !people.privateTalks().isEmpty()) return false;
         stopRequested.countDown();
         return true;
@@ -441,7 +395,7 @@ public final class Agent implements AgentService, AutoCloseable {
     public void close() {
         stopRequested.countDown();
         presence.signOut();
-        closeAll();
+        opened.close();
     }
 
     /**
@@ -487,7 +441,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     private Lanes lanes() {
         Optional<DatagramTransport> udp = UdpLanes.open(settings, traffic);
-        return udp.isPresent() ? open(udp.get()) : Lanes.NONE;
+        return udp.isPresent() ? opened.add(udp.get()) : Lanes.NONE;
     }
 
     private PeerPool pool(
@@ -526,21 +480,5 @@ public final class Agent implements AgentService, AutoCloseable {
                 ErrorCode.HOME_IN_USE,
                 "another agent or download is using " + settings.home(),
                 "wait for it to finish, or stop it: fileswarm stop");
-    }
-
-    private <T extends AutoCloseable> T open(T part) {
-        opened.push(part);
-        return part;
-    }
-
-    private void closeAll() {
-        for (AutoCloseable part : opened) {
-            try {
-                part.close();
-            } catch (Exception e) {
-                log.warn("could not close {}: {}", part.getClass().getSimpleName(), e.getMessage());
-            }
-        }
-        opened.clear();
     }
 }

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.daemon;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.download.targets.OnDemandTransfers;
 import dev.fileswarm.agent.download.targets.Transfers;
@@ -28,19 +27,13 @@ import dev.fileswarm.agent.transport.tcp.MachineAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Assembles an agent's HTTP gateway when it is asked for. An agent without one loads none of its classes. Thread-safe. */
 @NullMarked
 public final class Gateways implements GatewayService, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Gateways.class);
-
     /**
      * Where a gateway can be reached.
      *
@@ -60,8 +53,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
     private final AgentSettings agent;
     private final Parts parts;
 
-    @GuardedBy("this")
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final OpenParts opened = new OpenParts();
 
     private volatile @Nullable Links links;
 
@@ -79,19 +71,19 @@ public final class Gateways implements GatewayService, AutoCloseable {
             Path scratch = folder.emptiedScratch();
             ContentReader.Swarm swarm = new ContentReader.Swarm(
                     parts.library(), parts.holdings(), new OnDemandTransfers(parts.transfers()));
-            ContentReader reader = open(new ContentReader(
+            ContentReader reader = opened.add(new ContentReader(
                     folder.cache(),
                     scratch,
                     settings.cacheBytes(),
                     settings.bounds().sources(),
                     swarm));
-            ArtifactReader artifacts = open(new ArtifactReader(parts.artifacts(), reader, scratch));
+            ArtifactReader artifacts = opened.add(new ArtifactReader(parts.artifacts(), reader, scratch));
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             List<Route> routes = List.of(
                     new FilesRoute(offers, reader),
                     new ArtifactsRoute(artifacts, parts.tracker().artifacts()),
                     new HubRoutes(artifacts, settings.trusted(), Clock.system()));
-            int port = open(GatewayServer.start(settings, token, routes)).port();
+            int port = opened.add(GatewayServer.start(settings, token, routes)).port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
             links = new Links(
                     url,
@@ -128,21 +120,9 @@ public final class Gateways implements GatewayService, AutoCloseable {
         return running.create(request);
     }
 
-    @GuardedBy("this")
-    private <T extends AutoCloseable> T open(T part) {
-        opened.push(part);
-        return part;
-    }
-
     @Override
     public synchronized void close() {
         links = null;
-        while (!opened.isEmpty()) {
-            try {
-                opened.pop().close();
-            } catch (Exception e) {
-                log.warn("could not close a part of the gateway", e);
-            }
-        }
+        opened.close();
     }
 }

@@ -1,0 +1,101 @@
+package dev.fileswarm.agent.daemon;
+
+import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.download.engine.PoolDialer;
+import dev.fileswarm.agent.download.job.JobManager;
+import dev.fileswarm.agent.download.targets.FormerFiles;
+import dev.fileswarm.agent.download.targets.HolderFinder;
+import dev.fileswarm.agent.download.targets.JobTargets;
+import dev.fileswarm.agent.download.targets.Meetings;
+import dev.fileswarm.agent.download.targets.OwnChunks;
+import dev.fileswarm.agent.download.targets.StreamDownloads;
+import dev.fileswarm.agent.download.targets.Transfers;
+import dev.fileswarm.agent.download.targets.TreeEstimates;
+import dev.fileswarm.agent.download.targets.TreeIndexes;
+import dev.fileswarm.agent.download.targets.TreeOwners;
+import dev.fileswarm.agent.download.targets.UnfinishedFiles;
+import dev.fileswarm.agent.offer.Holdings;
+import dev.fileswarm.agent.offer.Sharing;
+import dev.fileswarm.agent.people.AgentLog;
+import dev.fileswarm.agent.people.People;
+import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.store.Catalogue;
+import dev.fileswarm.agent.subscription.Subscriptions;
+import dev.fileswarm.agent.subscription.TreeAccess;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.transfer.DownLine;
+import dev.fileswarm.agent.transfer.PeerPool;
+import dev.fileswarm.agent.transport.Traffic;
+import dev.fileswarm.agent.tree.share.HeldTrees;
+import dev.fileswarm.agent.tree.share.TreeLibrary;
+import dev.fileswarm.agent.tree.share.TreePublisher;
+import dev.fileswarm.agent.tree.share.TreeSeeder;
+import java.io.IOException;
+import org.jspecify.annotations.NullMarked;
+
+/** The parts of an agent that download: jobs, streams, trees, subscriptions and the gateway. */
+@NullMarked
+record DownloadServices(
+        JobManager jobs, StreamDownloads streams, Trees trees, Subscriptions subscriptions, Gateways gateways) {
+
+    /** What the agent keeps and serves. */
+    record Storage(Catalogue catalogue, Library library, Sharing sharing, Holdings holdings, TreeLibrary trees) {}
+
+    /** How the agent reaches the tracker and other peers. */
+    record Network(
+            TrackerClient tracker,
+            Artifacts artifacts,
+            People people,
+            PeerPool pool,
+            Meetings meetings,
+            Traffic traffic) {}
+
+    /** Assembles the parts, and adds those that need closing to {@code opened}. */
+    static DownloadServices open(
+            AgentSettings settings, Storage storage, Network network, AgentLog log, OpenParts opened)
+            throws AgentException, IOException {
+        UnfinishedFiles unfinished = opened.add(new UnfinishedFiles(storage.library(), storage.sharing()));
+        DownLine line = new DownLine(network.traffic());
+        TreeOwners owners = new TreeOwners();
+        HolderFinder finder = new HolderFinder(
+                network.tracker(),
+                settings.name(),
+                network.pool()::peers,
+                content -> network.people().owners(content, owners.of(content)));
+        Transfers transfers = new Transfers(
+                storage.holdings(),
+                new OwnChunks(storage.library()::find),
+                finder,
+                new PoolDialer(network.pool()),
+                network.meetings(),
+                line);
+
+        TreeIndexes indexes = new TreeIndexes(settings.storeFolder().resolve("indexes"), transfers, owners);
+        HeldTrees held = new HeldTrees(storage.trees());
+        TreeSeeder seeder = new TreeSeeder(storage.trees());
+        Artifacts artifacts = network.artifacts();
+        Trees trees = new Trees(
+                new TreePublisher(storage.trees(), artifacts), artifacts, indexes, new TreeEstimates(indexes, held));
+        StreamDownloads streams =
+                new StreamDownloads(transfers, indexes, settings.storeFolder().resolve("streams"));
+
+        JobTargets targets = new JobTargets(unfinished, transfers, indexes, seeder, held);
+        FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);
+        JobManager jobs = opened.add(new JobManager(storage.catalogue(), targets, formerFiles, line, log::say));
+
+        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder);
+        Subscriptions subscriptions = opened.add(new Subscriptions(
+                settings.home(),
+                settings.subscriptions(),
+                network.tracker().subscriptions(),
+                artifacts,
+                access,
+                log::say));
+        network.people().forwardEventsTo(subscriptions);
+
+        Gateways.Parts parts = new Gateways.Parts(
+                network.tracker(), network.people(), artifacts, storage.library(), storage.holdings(), transfers);
+        return new DownloadServices(jobs, streams, trees, subscriptions, opened.add(new Gateways(settings, parts)));
+    }
+}
