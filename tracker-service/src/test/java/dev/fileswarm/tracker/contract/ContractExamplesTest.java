@@ -35,6 +35,7 @@ class ContractExamplesTest {
     /** Examples of a body come by name. Forms that lack a real signature are refused, which the contract says too. */
     private static final List<Step> STORY = List.of(
             new Step("getTracker", "stranger", 200),
+            new Step("getOverview", "stranger", 200),
             new Step("createChallenge", "stranger", 201, 201),
             new Step("registerPeer", "stranger", 201, 400),
             new Step("signIn", "stranger", 400),
