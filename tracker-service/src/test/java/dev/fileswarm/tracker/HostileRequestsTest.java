@@ -258,6 +258,7 @@ class HostileRequestsTest {
                 "listTags",
                 "getTag"));
         open.addAll(Set.of("listSubscriptions", "listRollouts", "getRollout", "listRolloutSubscribers"));
+        open.addAll(Set.of("getOverview", "getWriters"));
         assertThat(AccessTest.answeredToStrangers(api())).isEqualTo(open);
     }
 

@@ -7,8 +7,8 @@ import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
+import dev.fileswarm.tracker.TestWriters;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -164,20 +164,6 @@ class WritersTest {
     }
 
     private Map<String, Object> list(TestPeer signer, String name, long counter, List<Map<String, Object>> writers) {
-        StringBuilder payload = new StringBuilder("fileswarm-writers/1\n")
-                .append(TestVersion.fields("cluster", ann.trackerId(), "owner", lower(ann.name()), "name", name))
-                .append(TestVersion.fields("counter", counter));
-        for (Map<String, Object> writer : writers) {
-            payload.append(TestVersion.fields("writer", lower(writer.get("name")), "key", writer.get("key")));
-            if (writer.containsKey("lastCounter")) {
-                payload.append(TestVersion.fields(
-                        "last-number", writer.get("lastNumber"), "last-counter", writer.get("lastCounter")));
-            }
-        }
-        return body("counter", counter, "writers", writers, "signature", signer.sign(payload.toString()));
-    }
-
-    private static String lower(Object name) {
-        return name.toString().toLowerCase(Locale.ROOT);
+        return TestWriters.request(ann, signer, name, counter, writers);
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.campaign;
 
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestVersion;
+import dev.fileswarm.tracker.TestWriters;
 import dev.fileswarm.tracker.contract.ContractCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ final class BodyMaker {
                 return TestVersion.of(caller, World.ARTIFACT, 1 + random.nextInt(1_000))
                         .request();
             if (operation.id().equals("moveTag")) return signedMove(caller);
+            if (operation.id().equals("setWriters"))
+                return TestWriters.request(caller, caller, World.ARTIFACT, 1 + random.nextInt(1_000), List.of());
         }
         return value(schema, "");
     }

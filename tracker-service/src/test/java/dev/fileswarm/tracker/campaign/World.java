@@ -6,6 +6,7 @@ import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
+import dev.fileswarm.tracker.TestWriters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -112,6 +113,13 @@ final class World {
         TestVersion.of(peer, ARTIFACT, 1).publish().is(201);
         // So that the first has no tag, and can be removed.
         TestVersion.of(peer, ARTIFACT, 2).publish().is(201);
+        // So that there is a list of writers.
+        peer.api()
+                .send(
+                        "PUT",
+                        TestVersion.path(peer.name(), ARTIFACT) + "/writers",
+                        TestWriters.request(peer, peer, ARTIFACT, 1, List.of()))
+                .is(200);
         // So that rollouts have subscribers.
         TestRollout.subscribe(peer, peer.name() + "/*:latest").is(204);
         // So that there are blocks to lift.
