@@ -127,7 +127,7 @@ public final class Artifacts {
         Reference reference = withOwner(artifact).withSelector(tag);
         SignedTag last = explaining(reference, () -> resolver.move(ownerOf(reference), reference.name(), tag));
         Reference.Version previous = last.previous().orElseThrow(() -> noPrevious(reference, last));
-        return move(reference.withSelector(previous), new Publisher.Move(tag, strategy));
+        return move(reference.withSelector(previous), Publisher.Move.back(tag, strategy));
     }
 
     /** Removes a tag from one of this peer's artifacts, and returns the version that it pointed to. */

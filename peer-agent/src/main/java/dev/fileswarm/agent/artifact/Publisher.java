@@ -61,8 +61,18 @@ final class Publisher {
      * A wanted move.
      *
      * @param strategy null to leave a rollout of the same version as it is, and to use no strategy for another version
+     * @param recordsPrevious whether a rollback, or a halt, may lead back to the version that the tag leaves
      */
-    record Move(Reference.Tag tag, @Nullable Strategy strategy) {}
+    record Move(Reference.Tag tag, @Nullable Strategy strategy, boolean recordsPrevious) {
+        Move(Reference.Tag tag, @Nullable Strategy strategy) {
+            this(tag, strategy, /* recordsPrevious= */ true);
+        }
+
+        /** A repeated rollback must not return to the abandoned version. One with a strategy needs it in case of a halt. */
+        static Move back(Reference.Tag tag, Strategy strategy) {
+            return new Move(tag, strategy, !strategy.equals(Strategy.NONE));
+        }
+    }
 
     Publisher(
             ArtifactClient tracker,
@@ -196,7 +206,7 @@ final class Publisher {
             Map<String, String> attributes = new HashMap<>(
                     Objects.requireNonNullElse(wanted.strategy(), Strategy.NONE).attributes());
             lastReleased()
-                    .filter(previous -> previous.number() != version.number())
+                    .filter(previous -> wanted.recordsPrevious() && previous.number() != version.number())
                     .ifPresent(previous -> attributes.put(SignedTag.PREVIOUS, Long.toString(previous.number())));
             long known = known().map(VersionHistory.Entry::counter).orElse(0L);
             long minimum = Math.max(

@@ -71,11 +71,11 @@ class MovesTest {
     }
 
     @Test
-    void aSecondRollbackOfAReleasedVersionUndoesTheFirst() throws Exception {
+    void aSecondRollbackDoesNotReturnToTheAbandonedVersion() throws Exception {
         push(2, Strategy.NONE);
 
         assertThat(rollBack()).isOne();
-        assertThat(rollBack()).isEqualTo(2);
+        assertFails(Kind.FAILED, "no-previous-version", this::rollBack);
     }
 
     @Test

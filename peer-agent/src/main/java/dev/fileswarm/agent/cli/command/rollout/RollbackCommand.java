@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The previous version is the one that was last released to all subscribers.",
-            "Machines that have kept it download nothing. A second rollback undoes the first.",
+            "Machines that have kept it download nothing. To go back further, use rollout start.",
             "",
             "Examples:",
             "  fileswarm rollback model --wait",
