@@ -64,6 +64,7 @@ public final class TrackerProblems {
             case ProblemCode.MESSAGE_TOO_LONG -> "send it in parts, or offer it as a file";
             case ProblemCode.TOO_MANY ->
                 "try again in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second");
+            case ProblemCode.NOT_SIGNED_IN -> "the agent is not signed in, as after a ban; see why: fileswarm doctor";
             case ProblemCode.STORE_UNAVAILABLE -> "try again in a moment";
             default -> "";
         };

@@ -68,7 +68,7 @@ record FolderRecord(
         }
 
         Failure followedBy(String more) {
-            return new Failure(counter, attempt, settings, reason + "\n" + more);
+            return new Failure(counter, attempt, settings, reason + ";\n" + more);
         }
 
         boolean holdsFor(Goal goal, Subscription subscription) {

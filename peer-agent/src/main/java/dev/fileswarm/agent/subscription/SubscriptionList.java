@@ -121,7 +121,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
 
     /** Describes the subscriptions by their folders alone, for a home whose agent is not following them. */
     public List<SubscriptionStatus> statusesOnDisk() {
-        SubscriberProgress idle = SubscriberProgress.waiting("the agent is not running");
+        SubscriberProgress idle = SubscriberProgress.waiting("the agent is not running; start it: fileswarm peer");
         List<SubscriptionStatus> statuses = new ArrayList<>();
         for (Subscription subscription : all()) {
             List<ArtifactName> names = Followers.knownArtifacts(subscription);

@@ -65,20 +65,46 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void a_first_push_under_the_name_of_another_owners_artifact_says_so() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+
+        assertThat(ben.run("push", folder.resolve("anna/app").toString()).err())
+                .contains("ben/app is a new artifact; a writer of anna/app");
+        assertThat(ben.run(
+                                "push",
+                                folder.resolve("anna/app").toString(),
+                                "anna/app",
+                                "--home",
+                                ben.home().toString())
+                        .err())
+                .contains("ask anna to run: fileswarm writers app add ben");
+    }
+
+    @Test
     void mistakes_are_explained_and_change_nothing() throws IOException {
         CommandLineRunner ben = homes.online("ben");
         Files.createDirectories(folder.resolve("ben/taken/current"));
         AgentHomes.succeed(ben, "subscribe", "anna/app", "--into", "srv", "--wait");
 
         Map.of(
-                        "app --into x", "does not name an owner",
-                        "anna/app:v1 --into x", "is a fixed version",
-                        "anna/app --into x --keep 0", "at least 1 version",
-                        "anna/app --into x --timeout 5", "--timeout needs --wait",
-                        "nobody/app --into x", "unknown-peer",
-                        "anna/app --into x", "already keeps anna/app in " + into,
-                        "anna/other --into srv", "already keeps anna/app",
-                        "anna/other --into taken", "Fileswarm did not create it")
+                        "anna/app",
+                        "missing option --into DIR",
+                        "app --into x",
+                        "does not name an owner",
+                        "anna/app:v1 --into x",
+                        "is a fixed version",
+                        "anna/app --into x --keep 0",
+                        "at least 1 version",
+                        "anna/app --into x --timeout 5",
+                        "--timeout needs --wait",
+                        "nobody/app --into x",
+                        "unknown-peer",
+                        "anna/app --into x",
+                        "already keeps anna/app in " + into,
+                        "anna/other --into srv",
+                        "already keeps anna/app",
+                        "anna/other --into taken",
+                        "Fileswarm did not create it")
                 .forEach((words, message) -> {
                     var ran = ben.run(("subscribe " + words).split(" "));
                     assertThat(ran.status()).as(words).isNotZero();

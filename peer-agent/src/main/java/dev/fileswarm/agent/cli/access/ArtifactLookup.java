@@ -131,6 +131,19 @@ public final class ArtifactLookup {
         return new ArtifactFinder(invocation.tracker().artifacts());
     }
 
+    /** Points out other owners' artifacts with the name of a new one, since a writer may have meant one of those. */
+    public void noteNamesakes(ArtifactVersion created) throws IOException {
+        String own = created.owner() + "/" + created.name();
+        List<String> others = named(Reference.parse(own)).stream()
+                .filter(other -> !other.equals(own))
+                .toList();
+        if (others.isEmpty()) return;
+        invocation
+                .output()
+                .note(own + " is a new artifact; a writer of " + String.join(" or ", others)
+                        + " pushes under that full name");
+    }
+
     /** The artifacts with the name of a reference. Empty if the tracker cannot tell, as one without artifacts cannot. */
     private List<String> named(Reference reference) throws IOException {
         try {

@@ -28,7 +28,7 @@ final class UsageFailures {
     static CommandFailure of(ParameterException exception, List<String> arguments, String help) {
         return switch (exception) {
             case UnmatchedArgumentException unmatched -> unmatched(unmatched, arguments, help);
-            case MissingParameterException missing -> missing(missing, help);
+            case MissingParameterException missing -> missing(missing, arguments, help);
             case OverwrittenOptionException twice ->
                 failure(label(twice.getOverwritten()) + " was given more than once", null, help);
             case ParameterException wrong when wrong.getArgSpec() != null -> wrongValue(wrong, help);
@@ -72,10 +72,17 @@ final class UsageFailures {
         return failure(what + " is empty", "a shell variable may be unset", help);
     }
 
-    private static CommandFailure missing(MissingParameterException missing, String help) {
+    private static CommandFailure missing(MissingParameterException missing, List<String> arguments, String help) {
         List<ArgSpec> lacking = missing.getMissing();
-        if (lacking.size() == 1 && lacking.getFirst() instanceof OptionSpec option)
-            return failure("missing " + option.paramLabel() + " after " + option.longestName(), null, help);
+        if (lacking.size() == 1 && lacking.getFirst() instanceof OptionSpec option) {
+            boolean isLeftOut = option.required() && !arguments.contains(option.longestName());
+            return failure(
+                    isLeftOut
+                            ? "missing option " + option.longestName() + " " + option.paramLabel()
+                            : "missing " + option.paramLabel() + " after " + option.longestName(),
+                    null,
+                    help);
+        }
         List<String> labels = lacking.stream().map(UsageFailures::label).toList();
         return failure(
                 "missing " + Count.named(labels.size(), "argument") + " " + String.join(" and ", labels),

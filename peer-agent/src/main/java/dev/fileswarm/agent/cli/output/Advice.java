@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
  * the identity and the tracker that it was given. At the shell's prompt all that holds already.
  */
 public final class Advice {
-    private static final Pattern COMMAND = Pattern.compile("(?<![\\w/])fileswarm (--as \\S+ )?(?=([a-z][a-z-]*))");
+    /** Leaves out commands for other people and machines. */
+    private static final Pattern COMMAND =
+            Pattern.compile("(?<![\\w/])(?<! to run: )(?<!on each machine: )fileswarm (--as \\S+ )?(?=([a-z][a-z-]*))");
+
     private static final Set<String> WITHOUT_OPTIONS = Set.of("help", "completion");
     private static final Pattern SECRET = Pattern.compile("(#[^.,]*)[.][^,]*");
 

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.AgentException;
@@ -45,6 +46,11 @@ public final class LinkCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        if (target.indexOf('/') != target.lastIndexOf('/')) {
+            throw CommandFailure.usage(
+                    "a link is for an offered file or a whole artifact",
+                    "link OWNER/NAME, and append the file's path to the URL");
+        }
         long lifetimeSeconds = Times.parse("--expires", expires).toSeconds();
         if (BackgroundAgent.running(home()).isEmpty()
                 && GatewayOptions.configured(invocation()).isEmpty()) throw GatewayService.notRunning();

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
@@ -124,6 +125,11 @@ public final class PushCommand extends Command {
         limits.requireSense();
         limits.requireNoAgent(home());
         PushReport report = push(this, request, limits);
+        if (report.created()
+                && report.version().number() == 1
+                && !request.name().contains("/")) {
+            new ArtifactLookup(invocation()).noteNamesakes(report.version());
+        }
         Map<String, Object> fields = PushLines.fields(request, report);
         RolloutId rollout =
                 RolloutId.of(report.version(), PushTarget.parse(request.name()).tag(), report.counter());
