@@ -29,7 +29,7 @@ const BATCH_SIZE = 100_000;
  * Reads a list and keeps it current. The first pages are available while the rest loads.
  *
  * @template T
- * @param {string[]} path
+ * @param {string[] | null} path null for a list that the user may not read, which stays empty
  * @param {Params} [params]
  * @returns {List<T>}
  */
@@ -50,7 +50,7 @@ export function useList(path, params = {}) {
   }
 
   const { data, error, refresh } = usePoll(
-    (signal) => readList(path, { params, signal, maxItems: reading.maxItems, onPage }),
+    async (signal) => (path ? readList(path, { params, signal, maxItems: reading.maxItems, onPage }) : { items: [], hasMore: false }),
     REFRESH_MILLIS,
     [query],
   );

@@ -17,10 +17,12 @@ import { useSession } from './session.js';
 /** @import { Ban, Peer } from './api.js' */
 /** @import { List } from './list.js' */
 
+/** @typedef {Peer & {isBanned: boolean}} Member */
+
 /** @param {{name: string}} row */
 const nameOf = (row) => row.name;
 
-/** @type {Column<Peer>[]} */
+/** @type {Column<Member>[]} */
 const PEER_COLUMNS = [
   { key: 'name', label: 'Name', sort: nameOf, render: nameOf },
   {
@@ -28,12 +30,7 @@ const PEER_COLUMNS = [
     label: 'Status',
     width: '13rem',
     sort: (peer) => (peer.online ? -Infinity : -Date.parse(peer.lastSeenAt)),
-    render: (peer) =>
-      peer.online
-        ? html`<${Badge} tone="success" icon="check">Online<//>`
-        : html`<span class="row">
-            <${Badge} icon="offline">Offline<//><span class="muted" title=${moment(peer.lastSeenAt)}>${ago(peer.lastSeenAt)}</span>
-          </span>`,
+    render: (member) => html`<${Status} member=${member} />`,
   },
   {
     key: 'joined',
@@ -45,7 +42,7 @@ const PEER_COLUMNS = [
   },
 ];
 
-/** @type {Column<Peer>} */
+/** @type {Column<Member>} */
 const ADDRESS_COLUMN = {
   key: 'address',
   label: 'Address',
@@ -80,25 +77,49 @@ function Peers({ q, onlineOnly }) {
   const { operator } = useSession().overview;
   /** @type {List<Peer>} */
   const list = useList(['peers'], { online: onlineOnly ? 'true' : null });
+  /** @type {List<Ban>} */
+  const bans = useList(token.value ? ['bans'] : null);
+  const peers = useMatches(list, q);
+  const members = useMemo(() => {
+    const banned = new Set(bans.items?.map(nameOf));
+    return peers?.map((peer) => ({ ...peer, isBanned: banned.has(peer.name) }));
+  }, [peers, bans.items]);
+  const refresh = () => Promise.all([list.refresh(), bans.refresh()]);
 
-  /** @param {Peer} peer */
-  const renderActions = ({ name }) => html`
-    <button type="button" class="small" aria-label="Ban ${name}" onClick=${() => ban(name).then(list.refresh)}>Ban</button>
+  /** @param {Member} member */
+  const renderActions = ({ name, isBanned }) => html`
+    ${isBanned
+      ? html`<${LiftBanButton} name=${name} onDone=${refresh} />`
+      : html`<button type="button" class="small" aria-label="Ban ${name}" onClick=${() => ban(name).then(refresh)}>Ban</button>`}
     <button type="button" class="small" aria-label="Remove ${name}" onClick=${() => removeMember(name).then(list.refresh)}>Remove</button>
   `;
   const columns = [
     ...PEER_COLUMNS,
     ...(token.value ? [ADDRESS_COLUMN] : []),
-    ...(operator ? [{ key: 'actions', label: 'Actions', width: '8.5rem', actions: true, render: renderActions }] : []),
+    ...(operator ? [{ key: 'actions', label: 'Actions', width: '10.5rem', actions: true, render: renderActions }] : []),
   ];
   const empty = q
     ? html`<${Empty} title="No member matches">Try a shorter part of the name.<//>`
     : html`<${Empty} icon="machine" title=${onlineOnly ? 'No machine is online' : 'No members yet'}>The <a href="#/">overview</a> shows how to add a machine.<//>`;
   return html`
     <${Card} flush>
-      <${ListTable} label="Members" list=${list} rows=${useMatches(list, q)} rowKey=${nameOf} columns=${columns} defaultSort=${{ key: 'name' }} empty=${empty} />
+      <${ListTable} label="Members" list=${list} rows=${members} rowKey=${nameOf} columns=${columns} defaultSort=${{ key: 'name' }} empty=${empty} />
     <//>
   `;
+}
+
+/** @param {{member: Member}} props */
+function Status({ member: { isBanned, online, lastSeenAt } }) {
+  if (isBanned) return html`<${Badge} tone="danger" icon="ban">Banned<//>`;
+  if (online) return html`<${Badge} tone="success" icon="check">Online<//>`;
+  return html`<span class="row">
+    <${Badge} icon="offline">Offline<//><span class="muted" title=${moment(lastSeenAt)}>${ago(lastSeenAt)}</span>
+  </span>`;
+}
+
+/** @param {{name: string, onDone: () => unknown}} props */
+function LiftBanButton({ name, onDone }) {
+  return html`<button type="button" class="small" aria-label="Lift ban on ${name}" onClick=${() => liftBan(name).then(onDone)}>Lift ban</button>`;
 }
 
 /** @param {{q: string}} props */
@@ -115,9 +136,7 @@ function Bans({ q }) {
   }
 
   /** @param {Ban} banned */
-  const renderActions = ({ name }) => html`
-    <button type="button" class="small" aria-label="Lift ban on ${name}" onClick=${() => liftBan(name).then(list.refresh)}>Lift ban</button>
-  `;
+  const renderActions = ({ name }) => html`<${LiftBanButton} name=${name} onDone=${list.refresh} />`;
   /** @type {Column<Ban>[]} */
   const columns = [
     { key: 'name', label: 'Name', sort: nameOf, render: nameOf },

@@ -36,6 +36,9 @@ export function useSessionPoll() {
  * @throws {Error} if the token is not valid
  */
 export async function signIn(tracker, candidate) {
+  if (candidate.includes('://')) {
+    throw new Error("This is the join link, which adds a machine. The operator token is in the file operator-token in the tracker's data folder.");
+  }
   const refusal = new Error('The tracker does not know this token. Check that it is complete and belongs to this tracker.');
   if (!/^[\w.~+/=-]+$/.test(candidate)) throw refusal;
   try {

@@ -81,6 +81,10 @@ class TrackerPageTest {
         browser.assertPresentable("sign-in");
 
         browser.await("input[name=token]").clear();
+        browser.await("input[name=token]").sendKeys(network.trackerUrl() + "#." + "s".repeat(28), Keys.ENTER);
+        browser.await("[role=alert]", "This is the join link");
+
+        browser.await("input[name=token]").clear();
         browser.await("input[name=token]").sendKeys(operatorToken, Keys.ENTER);
         browser.await("h1", "Members");
         browser.reload();
@@ -157,7 +161,11 @@ class TrackerPageTest {
         browser.await(".toast", "Banned mallory");
         assertThat(network.home("mallory").run("register", "mallory").err()).contains("banned");
 
+        browser.await(ROW + " .badge", "Banned");
+        browser.await("button[aria-label='Lift ban on mallory']");
+
         browser.click(".tabs a", "Banned");
+        browser.await("button", "Ban by name");
         browser.await(ROW, "Lift ban");
         browser.assertPresentable("bans");
         browser.click(ROW + " button", "Lift ban");
