@@ -34,7 +34,8 @@ final class AccessControl {
             throw new Refusal(
                     401,
                     "this gateway needs its token",
-                    "send it as a bearer token, or as the password of any user name");
+                    "run \"fileswarm gateway --print-token\" on the gateway's machine, and send the token as a bearer token"
+                            + " or as the password of any user name; for Hugging Face clients, set HF_TOKEN to it");
         }
         // DNS rebinding: a page of another site reaches loopback under that site's name.
         if (settings.bind().isLoopbackAddress()

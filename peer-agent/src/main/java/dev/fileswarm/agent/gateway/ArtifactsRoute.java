@@ -17,11 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.eclipse.jetty.util.URIUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /artifacts/OWNER/NAME/VERSION-or-TAG/PATH}, and a listing at each level above. */
 public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker) implements Route {
     static final String PREFIX = "artifacts";
+
+    /** The shortest path that names a version, with placeholders. */
+    private static final List<String> VERSION_PATH = List.of(PREFIX, "OWNER", "NAME", Reference.Tag.LATEST.name());
 
     private static final int MAX_LISTED_VERSIONS = 1_000;
 
@@ -40,6 +44,26 @@ public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker) impl
             }
         }
         return true;
+    }
+
+    /** Refuses {@code ?format=tar} on every path that is not in a version, whichever route it belongs to. */
+    static void refuseTarOutsideVersions(Exchange exchange) throws Refusal {
+        if (!asksForTar(exchange)) return;
+        List<String> path = exchange.path();
+        List<String> given = !path.isEmpty() && path.getFirst().equals(PREFIX) ? path : List.of();
+        if (given.size() >= VERSION_PATH.size()) return;
+        throw notAFolder(Stream.concat(given.stream(), VERSION_PATH.stream().skip(given.size()))
+                .toList());
+    }
+
+    private static boolean asksForTar(Exchange exchange) {
+        return exchange.query("format").filter("tar"::equals).isPresent();
+    }
+
+    private static Refusal notAFolder(List<String> suggested) {
+        String folder = URIUtil.encodePath("/" + String.join("/", suggested) + "/");
+        return new Refusal(
+                400, "only a version or one of its folders can be sent as tar", "use " + folder + "?format=tar");
     }
 
     private void listOwners(Exchange exchange) throws AgentException, IOException {
@@ -77,6 +101,9 @@ public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker) impl
     private static void sendEntry(Exchange exchange, OpenTree tree, String path)
             throws AgentException, IOException, InterruptedException {
         TreeEntry entry = tree.follow(path).orElse(null);
+        if (entry instanceof TreeEntry.File && asksForTar(exchange)) {
+            throw notAFolder(exchange.path().subList(0, exchange.path().size() - 1));
+        }
         if (entry instanceof TreeEntry.File file && !exchange.hasTrailingSlash()) {
             tree.send(exchange, file);
         } else if (entry instanceof TreeEntry.Folder folder) {

@@ -74,6 +74,7 @@ final class Dispatcher extends Handler.Abstract {
             exchange.setHeader("Allow", "GET, HEAD");
             throw new Refusal(405, "the gateway is read-only", "to publish, use fileswarm push");
         }
+        ArtifactsRoute.refuseTarOutsideVersions(exchange);
         if (exchange.path().isEmpty()) {
             Listing.send(
                     exchange,

@@ -127,6 +127,7 @@ class GatewayAccessTest {
             String basic = Base64.getEncoder().encodeToString(("me:" + token).getBytes(StandardCharsets.UTF_8));
 
             assertThat(header(gateway.get(FILE), "WWW-Authenticate")).startsWith("Basic ");
+            assertThat(gateway.text(FILE).body()).contains("fileswarm gateway --print-token", "HF_TOKEN");
             for (String wrong : List.of("Bearer", "Bearer x" + token, "Basic !", "Basic " + token, token)) {
                 assertThat(gateway.get(FILE, "Authorization", wrong).statusCode())
                         .as(wrong)
