@@ -116,6 +116,10 @@ add_licences() {
     mkdir "$1/share/doc/fileswarm/licences"
     cp "$root/peer-agent/target/THIRD-PARTY.txt" "$1/share/doc/fileswarm/licences/agent-libraries.txt"
     cp "$root/tracker-service/target/THIRD-PARTY.txt" "$1/share/doc/fileswarm/licences/tracker-libraries.txt"
+    # The web pages' libraries are unpacked into the jars, so Maven does not list them.
+    for library in preact htm; do
+        cp "$root/peer-agent/target/classes/META-INF/resources/kit/vendor/$library/LICENSE" "$1/share/doc/fileswarm/licences/$library.txt"
+    done
 }
 
 # normalize FOLDER: makes the files readable for everyone, whatever the umask, and gives them one time.
