@@ -30,12 +30,12 @@ export function CopyButton({ text, label = 'Copy', compact = false }) {
 }
 
 /**
- * A shell command with a button that copies it.
+ * A shell command or a link, with a button that copies it.
  *
- * @param {{text: string}} props
+ * @param {{text: string, label?: string}} props `label` names the button
  */
-export function Command({ text }) {
-  return html`<div class="command"><code>${text}</code><${CopyButton} text=${text} label="Copy command" compact /></div>`;
+export function Command({ text, label = 'Copy command' }) {
+  return html`<div class="command"><code>${text}</code><${CopyButton} text=${text} label=${label} compact /></div>`;
 }
 
 /**

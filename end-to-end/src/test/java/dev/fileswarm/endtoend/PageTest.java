@@ -84,6 +84,7 @@ class PageTest {
         browser.await(ROW, FILM);
         browser.click("button[aria-label='Create link']");
         browser.await("dialog code", "http://127.0.0.1:");
+        browser.await("dialog button[title='Copy link']");
         browser.confirm("Close");
         browser.click("button[aria-label^='Download paula']");
         browser.await(ROW, "Downloading");
@@ -138,6 +139,7 @@ class PageTest {
         Path notes = network.file("outbox/petes-notes.txt", 2_000, 4);
         network.file("outbox/plan.txt", 1_000, 4);
         browser.click("nav a", "Sharing");
+        browser.await(".notice", "The gateway's cache uses");
         browser.click("button", "Offer files");
         pick(notes.getParent());
         select("petes-notes.txt");
@@ -148,7 +150,10 @@ class PageTest {
         browser.click("button", "Push a folder");
         pick(notes.getParent());
         browser.click("dialog button", "Choose this folder");
-        browser.await("dialog input[name=message]").sendKeys("First", Keys.ENTER);
+        browser.await("dialog input[name=message]").sendKeys("First");
+        replaceText(browser.await("dialog input[name=name]"), "out*box");
+        browser.await("dialog [role=alert]", "out*box");
+        replaceText(browser.await("dialog input[name=name]"), "outbox");
         browser.await("dialog", "Pushed pete/outbox:v1");
         browser.click("dialog button", "Done");
         browser.await(ROW, "pete/outbox:v1");

@@ -50,12 +50,14 @@ public final class Gateways implements GatewayService, AutoCloseable {
             Holdings holdings,
             Transfers transfers) {}
 
+    private record Running(Links links, ContentReader reader) {}
+
     private final AgentSettings agent;
     private final Parts parts;
 
     private final OpenParts opened = new OpenParts();
 
-    private volatile @Nullable Links links;
+    private volatile @Nullable Running running;
 
     Gateways(AgentSettings agent, Parts parts) {
         this.agent = agent;
@@ -85,12 +87,13 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     new HubRoutes(artifacts, settings.trusted(), Clock.system()));
             int port = opened.add(GatewayServer.start(settings, token, routes)).port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
-            links = new Links(
+            Links links = new Links(
                     url,
                     settings.url() == null && settings.bind().isLoopbackAddress(),
                     token,
                     offers,
                     parts.artifacts());
+            running = new Running(links, reader);
             return new Address(url, port, folder.tokenFile());
         } finally {
             if (!isRunning()) close();
@@ -110,19 +113,24 @@ public final class Gateways implements GatewayService, AutoCloseable {
     }
 
     boolean isRunning() {
-        return links != null;
+        return running != null;
+    }
+
+    long cacheBytes() {
+        Running gateway = running;
+        return gateway == null ? 0 : gateway.reader().cacheBytes();
     }
 
     @Override
     public SignedLink link(LinkRequest request) throws AgentException, IOException {
-        Links running = links;
-        if (running == null) throw GatewayService.notRunning();
-        return running.create(request);
+        Running gateway = running;
+        if (gateway == null) throw GatewayService.notRunning();
+        return gateway.links().create(request);
     }
 
     @Override
     public synchronized void close() {
-        links = null;
+        running = null;
         opened.close();
     }
 }

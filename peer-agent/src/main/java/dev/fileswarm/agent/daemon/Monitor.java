@@ -49,6 +49,11 @@ record Monitor(
     }
 
     @Override
+    public long gatewayCacheBytes() {
+        return gateways.cacheBytes();
+    }
+
+    @Override
     public long tableRevision() {
         return people.tableRevision();
     }
@@ -133,6 +138,7 @@ record Monitor(
                         copy.body(),
                         copy.path(),
                         copy.include().isEmpty() && copy.exclude().isEmpty()))
+                .distinct()
                 .toList();
     }
 

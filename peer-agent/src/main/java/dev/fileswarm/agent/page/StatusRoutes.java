@@ -31,7 +31,8 @@ record StatusRoutes(
             long unreadMessages,
             long tableRevision,
             String downloadFolder,
-            boolean hasGateway) {}
+            boolean hasGateway,
+            long gatewayCacheBytes) {}
 
     void addTo(PageApi api) {
         api.query("now", this::now);
@@ -55,6 +56,7 @@ record StatusRoutes(
                         .count(),
                 monitor.tableRevision(),
                 downloadFolder.get().toString(),
-                monitor.isGatewayRunning());
+                monitor.isGatewayRunning(),
+                monitor.gatewayCacheBytes());
     }
 }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.NullMarked;
 public interface AgentMonitor {
     boolean isGatewayRunning();
 
+    /** Returns the space that the gateway's cache takes, or 0 while no gateway runs. */
+    long gatewayCacheBytes();
+
     /** Returns a number that changes whenever {@link PeopleService#table} does. */
     long tableRevision();
 
@@ -41,6 +44,7 @@ public interface AgentMonitor {
 
     List<Upload> uploads();
 
+    /** Returns the served copies. Several partial downloads of a version into one folder are one copy. */
     List<ServedTree> servedTrees() throws IOException;
 
     /** Returns the read and unread messages of all conversations, oldest first. */

@@ -332,6 +332,30 @@ class GatewayRoutesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "/, /artifacts/OWNER/NAME/latest/",
+        "/files/talk.mp4, /artifacts/OWNER/NAME/latest/",
+        "/artifacts/anna/, /artifacts/anna/NAME/latest/",
+        "/artifacts/anna/model/, /artifacts/anna/model/latest/",
+        "/artifacts/anna/my%20model, /artifacts/anna/my%20model/latest/",
+        "/artifacts/anna/model/v1/config.json, /artifacts/anna/model/v1/"
+    })
+    void refusesTarOfAnythingButAFolderOfAVersion(String path, String suggested) throws Exception {
+        HttpResponse<String> response = gateway.text(path + "?format=tar");
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("use " + suggested + "?format=tar");
+    }
+
+    @Test
+    void reportsTheSizeOfItsCache() throws Exception {
+        int served = gateway.get("/files/talk.mp4").body().length;
+
+        assertThat(agents.agent("ben").monitor().gatewayCacheBytes()).isGreaterThanOrEqualTo(served);
+        assertThat(agents.agent("anna").monitor().gatewayCacheBytes()).isZero();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"PUT", "POST", "DELETE"})
     void isReadOnly(String method) throws Exception {
         HttpRequest request = gateway.request("/files/talk.mp4")

@@ -73,6 +73,38 @@ class PageDataTest {
     }
 
     @Test
+    void partial_downloads_into_one_folder_are_served_as_one_item() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        for (String name : List.of("a", "b", "c")) Files.writeString(source.resolve(name), name);
+        agents.push(source, "model");
+        Path into = Files.createDirectory(folder.resolve("into"));
+
+        try (OpenPage page = open("bob")) {
+            for (String name : List.of("a", "b")) {
+                page.post(
+                        "downloads/tree",
+                        Map.of(
+                                "reference",
+                                "anna/model",
+                                "paths",
+                                List.of(name),
+                                "folder",
+                                into.toString(),
+                                "force",
+                                false));
+                Await.until(() -> Files.exists(into.resolve("model").resolve(name))
+                        && page.get("now").at("/downloads").values().stream()
+                                .allMatch(download ->
+                                        download.path("state").asString().equals("finished")));
+            }
+
+            assertThat(page.get("served").values())
+                    .extracting(item -> item.path("name").asString())
+                    .containsExactly("anna/model:v1");
+        }
+    }
+
+    @Test
     void a_running_download_shows_its_pieces_and_sources_and_the_sender_its_upload() throws Exception {
         byte[] bytes = new byte[8_000_000];
         new Random(1).nextBytes(bytes);

@@ -105,6 +105,10 @@ final class ChunkCache {
         return capacityBytes;
     }
 
+    synchronized long usedBytes() {
+        return usedBytes;
+    }
+
     synchronized ChunkSet stored(ContentId content) {
         Entry entry = entries.get(content);
         return entry == null ? ChunkSet.none(content.layout().chunkCount()) : entry.stored.copy();

@@ -108,6 +108,11 @@ public final class ContentReader implements AutoCloseable {
         return () -> pins.forEach(ChunkCache.Pin::close);
     }
 
+    /** Returns the space that the cache takes, including what is reserved for chunks on their way. */
+    public long cacheBytes() {
+        return cache.usedBytes();
+    }
+
     private void maintain() {
         cache.takeUnannounced().forEach(swarm.holdings()::announce);
         cache.recordUses();

@@ -11,6 +11,8 @@ export class Refusal extends Error {
   constructor({ code, message, advice }) {
     super(sentence(message) + (advice ? ` ${sentence(advice)}` : ''));
     this.code = code;
+    /** The message without the advice. */
+    this.reason = sentence(message);
   }
 }
 

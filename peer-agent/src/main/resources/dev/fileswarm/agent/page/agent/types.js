@@ -12,6 +12,7 @@
  * @property {number} tableRevision
  * @property {string} downloadFolder
  * @property {boolean} hasGateway
+ * @property {number} gatewayCacheBytes
  */
 
 /**

@@ -37,9 +37,9 @@ const COLUMNS = [
     key: 'name',
     label: 'Name',
     sort: (row) => row.name,
-    render: (row) =>
+    render: (row, isNarrow) =>
       row.version
-        ? html`<${Name} icon="package" text=${row.name} to=${linkTo(row.version)}><span class="muted">v${row.version.number}</span><//>`
+        ? html`<${Name} icon="package" text=${isNarrow ? row.key : row.name} to=${linkTo(row.version)}><span class="muted">v${row.version.number}</span><//>`
         : html`<${Name} icon="file" text=${row.name} />`,
   },
   { key: 'state', label: 'Status', width: '10.5rem', render: (row) => html`<${LocalState} content=${row.content} />` },

@@ -27,7 +27,7 @@ export function ShareButtons({ item, compact = false }) {
     ${link &&
     html`<${Dialog} title="Download link" onClose=${close} actions=${html`<button type="button" onClick=${close}>Close</button>`}>
       <p class="wrap">Anyone with this link can download <bdi>${item.name}</bdi> until ${moment(link.expires)}.</p>
-      <${Command} text=${link.url} />
+      <${Command} text=${link.url} label="Copy link" />
       ${link.loopback && html`<${Notice} tone="warning">The gateway listens on loopback, so the link works on this machine only.<//>`}
     <//>`}
   `;

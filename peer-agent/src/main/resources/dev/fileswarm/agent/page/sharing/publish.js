@@ -32,8 +32,17 @@ export function PushDialog({ onClose }) {
   const { downloadFolder } = useAgent();
   const [request, setRequest] = useState({ path: '', name: '', message: '' });
   const [isStarted, setStarted] = useState(false);
+  const [nameProblem, setNameProblem] = useState('');
 
-  if (isStarted) return html`<${TaskDialog} title="Push a folder" route="pushes" request=${request} outcome=${pushOutcome} onClose=${onClose} />`;
+  /** @param {string} reason */
+  function askAgain(reason) {
+    setNameProblem(reason);
+    setStarted(false);
+  }
+
+  if (isStarted) {
+    return html`<${TaskDialog} title="Push a folder" route="pushes" request=${request} outcome=${pushOutcome} onBadName=${askAgain} onClose=${onClose} />`;
+  }
   if (!request.path) {
     const choose = (/** @type {string[]} */ [path]) => setRequest({ ...request, path, name: suggestName(path) });
     return html`<${Picker} title="Push a folder" start=${downloadFolder} action="Choose" onChoose=${choose} onClose=${onClose} />`;
@@ -43,6 +52,7 @@ export function PushDialog({ onClose }) {
   return html`<${Dialog} title="Push a folder" onClose=${onClose} onSubmit=${() => setStarted(true)} actions=${actions}>
     <p class="wrap">Publishes <bdi class="mono">${request.path}</bdi> as the next version of an artifact. Hidden files are included.</p>
     <label class="field">Name, or name:tag <input name="name" required spellcheck=${false} value=${request.name} onInput=${edit} /></label>
+    ${nameProblem && html`<${Notice} tone="danger"><span class="wrap">${nameProblem}</span><//>`}
     <label class="field">Message (optional) <input name="message" value=${request.message} onInput=${edit} /></label>
   <//>`;
 }

@@ -7,11 +7,12 @@ import { html, useMemo, useState } from '/kit/preact.js';
 import { href, setParams, useRoute } from '/kit/router.js';
 import { SearchField } from '/kit/search.js';
 import { Card, Tabs, ViewHeader } from '/kit/shell.js';
-import { Badge, Empty } from '/kit/status.js';
+import { Badge, Empty, Notice } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { toast } from '/kit/toast.js';
 import { post } from '/page/agent/api.js';
 import { useServed } from '/page/agent/lists.js';
+import { useAgent } from '/page/agent/state.js';
 import { ShareButtons } from '/page/browse/share.js';
 import { OfferDialog, PushDialog } from '/page/sharing/publish.js';
 import { Subscriptions } from '/page/sharing/subscriptions.js';
@@ -30,10 +31,7 @@ const ORIGINS = {
 export function SharingView({ tab }) {
   const { data, error, reload } = useServed();
   const [dialog, setDialog] = useState('');
-  const totals = useMemo(
-    () => data && `This machine serves ${count(data.length, 'item')}, ${size(data.reduce((sum, item) => sum + item.size, 0))} in total`,
-    [data],
-  );
+  const totals = useMemo(() => data && totalsOf(data), [data]);
   const showsSubscriptions = tab === 'subscriptions';
   const tabs = [
     { label: 'Shared', href: href(['sharing']), current: !showsSubscriptions },
@@ -55,8 +53,25 @@ export function SharingView({ tab }) {
   `;
 }
 
+/**
+ * A partial download has the size of its whole version, so it is left out of the sum.
+ *
+ * @param {Served[]} items
+ */
+function totalsOf(items) {
+  const complete = items.filter((item) => item.isComplete);
+  const bytes = complete.reduce((sum, item) => sum + item.size, 0);
+  const partial = items.length - complete.length;
+  const parts = [
+    (complete.length > 0 || partial === 0) && `${count(complete.length, 'item')}, ${size(bytes)} in total`,
+    partial > 0 && count(partial, 'partial download'),
+  ];
+  return `This machine serves ${parts.filter(Boolean).join(', and ')}`;
+}
+
 /** @param {{items: Served[], reload: () => void}} props */
 function Shared({ items, reload }) {
+  const { hasGateway, gatewayCacheBytes } = useAgent();
   const query = useRoute().params.get('q') ?? '';
   const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
   const rows = useMemo(() => {
@@ -76,6 +91,7 @@ function Shared({ items, reload }) {
   const columns = useMemo(() => columnsFor(stopSharing), [items]);
 
   return html`
+    ${hasGateway && html`<${Notice}>The gateway's cache uses ${size(gatewayCacheBytes)}. Peers download from it too.<//>`}
     <div class="toolbar">
       <${SearchField} label="Search shared files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
       ${chosen.length > 0 && html`<${ActionButton} icon="close" action=${() => stopSharing(chosen)}>Stop sharing ${chosen.length} selected<//>`}
@@ -92,7 +108,7 @@ function Shared({ items, reload }) {
         onSelect=${setSelected}
         empty=${query
           ? html`<${Empty} icon="search" title="No matches">Try fewer words.<//>`
-          : html`<${Empty} icon="share" title="This machine shares nothing yet">
+          : html`<${Empty} icon="share" title=${gatewayCacheBytes > 0 ? 'Only the cache is shared' : 'This machine shares nothing yet'}>
               Push a folder to publish it with versions, or offer single files. What you download is shared too.
             <//>`}
       />
@@ -168,5 +184,5 @@ function linkTo(tree) {
 
 /** @param {Served} item */
 function keyOf(item) {
-  return `${item.origin} ${item.name} ${item.path}`;
+  return `${item.origin} ${item.isComplete} ${item.name} ${item.path}`;
 }

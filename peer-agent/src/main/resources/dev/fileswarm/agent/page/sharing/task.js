@@ -4,7 +4,7 @@ import { Dialog } from '/kit/dialog.js';
 import { number, size } from '/kit/format.js';
 import { html, useEffect, useState } from '/kit/preact.js';
 import { Notice, Progress } from '/kit/status.js';
-import { post, sentence } from '/page/agent/api.js';
+import { Refusal, post, sentence } from '/page/agent/api.js';
 
 /** @import { View } from '/kit/preact.js' */
 
@@ -13,9 +13,15 @@ const MAX_WARNINGS = 20;
 /**
  * Closing the dialog cancels the call.
  *
- * @param {{title: string, route: string, request: unknown, outcome: (result: any) => View, onClose: () => void}} props
+ * @param {object} props
+ * @param {string} props.title
+ * @param {string} props.route
+ * @param {unknown} props.request
+ * @param {(result: any) => View} props.outcome
+ * @param {(reason: string) => void} [props.onBadName] called instead of showing that failure; must unmount the dialog
+ * @param {() => void} props.onClose
  */
-export function TaskDialog({ title, route, request, outcome, onClose }) {
+export function TaskDialog({ title, route, request, outcome, onBadName, onClose }) {
   const [hashing, setHashing] = useState({ file: '', bytes: 0, totalBytes: 0 });
   const [warnings, setWarnings] = useState({ total: 0, first: /** @type {string[]} */ ([]) });
   const [ending, setEnding] = useState(/** @type {View} */ (null));
@@ -29,12 +35,15 @@ export function TaskDialog({ title, route, request, outcome, onClose }) {
     if (event.type === 'refused') warn(`${event.file}: ${event.message}`);
     if (event.type === 'note') warn(sentence(event.text));
   }
+
+  /** @param {Error} error */
+  function fail(error) {
+    if (onBadName && error instanceof Refusal && error.code === 'bad-reference') onBadName(error.reason);
+    else setEnding(html`<${Notice} tone="danger" title="Failed"><span class="wrap">${error.message}</span><//>`);
+  }
   useEffect(() => {
     const call = new AbortController();
-    post(route, request, { signal: call.signal, onEvent }).then(
-      (result) => setEnding(outcome(result)),
-      (error) => setEnding(html`<${Notice} tone="danger" title="Failed"><span class="wrap">${error.message}</span><//>`),
-    );
+    post(route, request, { signal: call.signal, onEvent }).then((result) => setEnding(outcome(result)), fail);
     return () => call.abort();
   }, []);
 
