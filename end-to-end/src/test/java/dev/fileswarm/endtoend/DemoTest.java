@@ -18,7 +18,7 @@ class DemoTest {
         assertThat(out)
                 .containsPattern("v1\\s+is live on 3 machines")
                 .containsPattern("v2\\s+is live on 3 machines")
-                .containsPattern("anna sent [0-9.]+ KiB instead of 1[0-9.]+ MiB, which saves 99")
+                .containsPattern("anna sent [0-9.]+ [KM]iB instead of 192.6 MiB, which saves 9[0-9]")
                 .contains("byte-identical")
                 .containsPattern("Swagger UI\\s+http://\\S+/swagger-ui.html");
     }

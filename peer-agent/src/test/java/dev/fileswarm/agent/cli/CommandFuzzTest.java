@@ -18,8 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** Whatever is typed, the answer is words and a known exit status. */
 class CommandFuzzTest {
-    /** Commands that start processes are left to the tests of the packaged program. */
-    private static final Set<String> STARTING = Set.of("offer", "withdraw", "demo", "peer", "seed", "get", "stop");
+    /** Commands that start processes or run until stopped are left to the tests of the packaged program. */
+    private static final Set<String> STARTING =
+            Set.of("offer", "withdraw", "demo", "peer", "seed", "gateway", "get", "stop");
 
     private static final String[] ODD = {
         "",
