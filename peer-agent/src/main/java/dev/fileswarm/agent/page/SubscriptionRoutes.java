@@ -8,6 +8,7 @@ import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +58,19 @@ record SubscriptionRoutes(SubscriptionsService subscriptions, PathGuard guard) {
     /** Subscribing again retries after a failure, and keeps the options that a command has set. */
     private void subscribe(Wanted wanted) throws AgentException, IOException, InterruptedException {
         Subscription plain = parse(wanted.reference(), writable(wanted.folder()));
-        subscriptions.subscribe(subscriptions.list().stream()
+        List<Subscription> all = subscriptions.list().stream()
                 .map(SubscriptionStatus::subscription)
+                .toList();
+        // A subscription by name would take the artifact away from the wildcard, and so from its hook.
+        if (all.stream()
+                .anyMatch(other -> other.onUpdate() != null
+                        && other.pattern().equals(plain.pattern().wildcard()))) {
+            throw new AgentException(
+                    ErrorCode.NOT_PERMITTED,
+                    plain.reference() + " is covered by a subscription with a hook, which the page cannot change",
+                    "use the command line");
+        }
+        subscriptions.subscribe(all.stream()
                 .filter(existing -> existing.reference().equals(plain.reference())
                         && existing.folder().equals(plain.folder()))
                 .findFirst()

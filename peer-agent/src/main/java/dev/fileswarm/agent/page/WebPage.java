@@ -32,11 +32,18 @@ public final class WebPage implements Extension {
     private final AgentService agent;
     private final AgentMonitor monitor;
     private final Path home;
+    private final Path guarded;
     private final LimitStore limits;
     private final PageSessions sessions = new PageSessions(Clock.system());
     private final Set<String> sessionPaths = ConcurrentHashMap.newKeySet();
 
-    public WebPage(AgentService agent, AgentMonitor monitor, Path home, LimitStore limits) {
+    /**
+     * Creates the page of an agent.
+     *
+     * @param guarded the folder that a session cannot touch: the home, or the one that contains it and other identities
+     */
+    public WebPage(AgentService agent, AgentMonitor monitor, Path home, Path guarded, LimitStore limits) {
+        this.guarded = guarded;
         this.agent = agent;
         this.monitor = monitor;
         this.home = home;
@@ -55,7 +62,7 @@ public final class WebPage implements Extension {
         PageFiles.add(routes.http());
 
         PageApi api = new PageApi(routes, sessionPaths);
-        PathGuard guard = new PathGuard(home, agent.subscriptions());
+        PathGuard guard = new PathGuard(guarded, agent.subscriptions());
         DownloadFolder downloadFolder = new DownloadFolder(home);
         new StatusRoutes(agent, monitor, guard, downloadFolder, limits).addTo(api);
         new BrowseRoutes(agent, monitor, new CopyCounts(monitor::completeCopies, Clock.system())).addTo(api);

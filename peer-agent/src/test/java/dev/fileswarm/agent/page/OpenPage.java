@@ -32,7 +32,8 @@ final class OpenPage implements AutoCloseable {
 
     OpenPage(Agent agent, Path home) throws IOException {
         Path file = home.resolve(LocalApiAddress.FILE_NAME);
-        api = LocalApi.start(agent, file, new WebPage(agent, agent.monitor(), home, savedLimits::add));
+        api = LocalApi.start(
+                agent, file, new WebPage(agent, agent.monitor(), home, home.getParent(), savedLimits::add));
         address = LocalApiAddress.read(file).orElseThrow();
     }
 

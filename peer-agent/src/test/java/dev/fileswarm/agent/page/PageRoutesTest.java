@@ -144,6 +144,7 @@ class PageRoutesTest {
         assertThat(List.of(
                         download("config.toml", home),
                         download("config.toml", link),
+                        download("config.toml", Files.createDirectories(agents.home("other-identity"))),
                         download("anna", home.getParent()),
                         page.post("download-folder", home.resolve("store").toString()),
                         page.post(
@@ -181,6 +182,19 @@ class PageRoutesTest {
                 .extracting(SubscriptionStatus::subscription)
                 .containsExactlyInAnyOrder(hooked, plain);
         assertThat(page.get("subscriptions").toString()).contains("anna/app").doesNotContain("restart.sh");
+    }
+
+    @Test
+    void a_session_cannot_take_an_artifact_from_a_wildcard_with_a_hook() throws Exception {
+        SubscriptionsService subscriptions = agents.agent("anna").subscriptions();
+        subscriptions.subscribe(
+                new Subscription("anna/*:stable", folder.resolve("all").toString(), 2, null, "true", 60, false));
+
+        Map<String, String> one = Map.of(
+                "reference", "anna/app:stable", "folder", folder.resolve("one").toString());
+        assertThat(page.post("subscriptions", one).path("code").asString()).isEqualTo("not-permitted");
+
+        subscriptions.unsubscribe("anna/*:stable");
     }
 
     @Test

@@ -24,6 +24,8 @@ import dev.fileswarm.agent.transfer.Compression;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -93,7 +95,8 @@ public final class OwnAgent {
 
     /** Opens the agent to other commands of the home and to the browser. */
     public static LocalApi serve(Agent agent, Home home) throws IOException {
-        WebPage page = new WebPage(agent, agent.monitor(), home.folder(), new ConfiguredLimits(home));
+        Path guarded = Objects.requireNonNullElse(home.shared(), home.folder());
+        WebPage page = new WebPage(agent, agent.monitor(), home.folder(), guarded, new ConfiguredLimits(home));
         return LocalApi.start(agent, home.agentFile(), page);
     }
 

@@ -40,5 +40,7 @@ export function ShareButtons({ item, compact = false }) {
  */
 function commandFor(item) {
   if ('reference' in item) return `fileswarm get ${shellWord(item.reference)}`;
-  return `fileswarm get ${item.content} -o ${shellWord(item.name.replace(/^[-@~]/, './$&'))}`;
+  // A peer chose the name, and -o would accept a hidden one such as .bashrc.
+  const name = item.name.replace(/^\./, '_.').replace(/^[-@~]/, './$&');
+  return `fileswarm get ${item.content} -o ${shellWord(name)}`;
 }

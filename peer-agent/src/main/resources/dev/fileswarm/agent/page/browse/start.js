@@ -54,7 +54,7 @@ async function start(item, folder) {
     await begin(false);
   } catch (error) {
     if (!(error instanceof Refusal) || error.code !== 'file-exists') throw error;
-    if (!(await confirmReplace(item.name, folder))) return false;
+    if (!(await confirmReplace(item.name, folder, error.reason))) return false;
     await begin(true);
   }
   return true;
@@ -63,11 +63,12 @@ async function start(item, folder) {
 /**
  * @param {string} name
  * @param {string} folder
+ * @param {string} [refusal] the agent's message, which names the files at stake
  */
-export function confirmReplace(name, folder) {
+export function confirmReplace(name, folder, refusal = `${name} already exists in ${folder} with other contents.`) {
   return confirmAction({
     title: 'Replace existing files?',
-    text: `${name} already exists in ${folder} with other contents. Files that differ will be overwritten.`,
+    text: `${refusal} Files that differ will be overwritten, and those that this version drops will be deleted.`,
     action: 'Replace',
     danger: true,
   });
