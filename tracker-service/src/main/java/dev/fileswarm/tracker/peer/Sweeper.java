@@ -65,10 +65,11 @@ class Sweeper {
         // Unless this comes to its end: the store may be another by then, or have leases of a clock that was wrong.
         toldUntil = Instant.EPOCH;
         unlessStoreIsAway(() -> {
+            Instant now = clock.instant(); // read first, so that a clock which jumps during the check ends nothing
             if (!storeClock.agrees()) return;
-            Instant now = clock.instant();
-            grace.storeResponded(now);
-            if (grace.isActive(now)) return;
+            Instant responded = clock.instant();
+            grace.storeResponded(responded);
+            if (grace.isActive(responded)) return;
             Instant from = (before.isBefore(now) ? before : now).minus(LEASES_COME_LATE);
             List<PeerDocument> lapsed = peers.lapsed(from, now, AT_A_TIME);
             for (PeerDocument peer : lapsed) {
@@ -83,8 +84,8 @@ class Sweeper {
     void sweepRest() {
         unlessStoreIsAway(() -> {
             operators.renew(); // first, since a removal may fail again and again
-            if (!storeClock.agrees()) return;
             Instant now = clock.instant();
+            if (!storeClock.agrees()) return;
             peers.keylessUnusedSince(now.minus(KEYLESS_LAPSE), AT_A_TIME).forEach(removal::remove);
             peers.leavingSince(now.minus(REMOVAL_GRACE), AT_A_TIME).forEach(removal::remove);
             tokens.forgetExpired(now);
