@@ -34,6 +34,7 @@ class QueriesOnGivenStoreTest extends QueriesTest {
             "find feedWriters: filter {}",
             "find artifacts: filter {}",
             "find versions: filter {}",
+            "find writers: filter {}",
             "find subscriptions: filter {}",
             "find subscriberReports: filter {}",
             "find blocks: filter {}",

@@ -13,6 +13,7 @@ import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
+import dev.fileswarm.tracker.TestWriters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +153,13 @@ class QueriesTest {
     private static void rollOut(TestPeer owner, List<TestPeer> subscribers) {
         for (TestPeer peer : subscribers)
             TestRollout.subscribe(peer, "ann/site:latest", "ben/*:stable").is(204);
+        for (TestPeer peer : subscribers) {
+            String writers = TestVersion.path(peer.name(), "site") + "/writers";
+            peer.api()
+                    .send("PUT", writers, TestWriters.request(peer, peer, "site", 1, List.of()))
+                    .is(200);
+            peer.api().get(writers).is(200);
+        }
         TestRollout.start(subscribers.getLast(), "site", 1, Map.of());
         TestRollout rollout = TestRollout.start(owner, "site", 1, Map.of("together", "true"));
         for (TestPeer peer : subscribers) {
