@@ -92,17 +92,19 @@ class Reconciler {
 
     /**
      * After an outage every lease has expired, and the first subscriber to return would pass a gate alone. So those that
-     * the rollout is waiting for count as online until they have had time to reconnect.
+     * the rollout is waiting for count as online until they have had time to reconnect. Staging waits for every
+     * subscriber, because the rollout may have started before most of them were back.
      */
     private List<RolloutState.Participant> participants(RolloutDocument rollout, List<Subscriber> all) {
         Set<String> awaited = new HashSet<>(rollout.required());
         awaited.addAll(rollout.canaries());
+        boolean isStaging = rollout.phase() == Phase.STAGING;
         Instant now = clock.instant();
         return all.stream()
                 .map(one -> new RolloutState.Participant(
                         one.key(),
                         one.peer().online()
-                                || (awaited.contains(one.key())
+                                || ((isStaging || awaited.contains(one.key()))
                                         && grace.excuses(one.peer().lastSeenAt(), now)),
                         one.reportIn(rollout).state()))
                 .toList();

@@ -34,4 +34,25 @@ class RolloutAfterOutageTest {
             assertThat(rollout.read().text("phase")).isEqualTo("released");
         }
     }
+
+    @Test
+    void a_rollout_that_starts_right_after_an_outage_waits_for_those_not_back_yet() {
+        try (TestTracker tracker = TestTracker.borrow()) {
+            TestPeer first = TestPeer.registered(tracker.api(), "first");
+            TestPeer second = TestPeer.registered(tracker.api(), "second");
+            for (TestPeer peer : List.of(first, second))
+                TestRollout.subscribe(peer, "ann/site:latest").is(204);
+
+            tracker.clock().advance(Duration.ofMinutes(1));
+            first.signIn(42_000, 42_001).is(201);
+            TestRollout rollout =
+                    TestRollout.start(TestPeer.registered(tracker.api(), "ann"), "site", 1, Map.of("together", "true"));
+            rollout.report(first, "staged");
+            assertThat(rollout.read().text("phase")).isEqualTo("staging");
+
+            second.signIn(42_000, 42_001).is(201);
+            rollout.report(second, "staged");
+            assertThat(rollout.read().text("phase")).isEqualTo("released");
+        }
+    }
 }
