@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Bodies that no proper client sends: refused in the sender's words, and nothing of it is a fault to be logged. */
 class HostileBodiesTest {
@@ -40,7 +39,7 @@ class HostileBodiesTest {
         }
     }
 
-    private static final Logger LOG = (Logger) LoggerFactory.getLogger("dev.fileswarm.tracker");
+    private static final Logger LOG = TestLogs.logger("dev.fileswarm.tracker");
     private static final Faults FAULTS = new Faults();
     private static TestPeer peer;
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.fileswarm.tracker.TestLogs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 import org.springframework.mock.web.MockHttpServletRequest;
 
 /** The spellings of {@code X-Forwarded-For}. Opens no socket. */
@@ -41,7 +41,7 @@ class ForwardedAddressTest {
 
     @Test
     void an_unreadable_entry_is_logged_once() {
-        Logger logger = (Logger) LoggerFactory.getLogger(CallerAddress.class);
+        Logger logger = TestLogs.logger(CallerAddress.class.getName());
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
         logger.addAppender(log);
