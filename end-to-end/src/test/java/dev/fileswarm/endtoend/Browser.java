@@ -26,7 +26,6 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** A real browser, used as a person uses it: waits for what is to be seen, and clicks on it. */
@@ -46,6 +45,23 @@ final class Browser implements AutoCloseable {
               (result) => done(result.violations.flatMap(describe)),
               (error) => done([String(error)]),
             );
+            """;
+
+    /** Discards the next click unless it lands on the element, and records which of the two happened. */
+    private static final String GUARD_CLICK = """
+            const [element] = arguments;
+            element.scrollIntoView({ block: 'center' });
+            window.isClickPending = true;
+            removeEventListener('click', window.clickGuard, true);
+            window.clickGuard = (event) => {
+              if (element.contains(event.target)) {
+                window.isClickPending = false;
+              } else {
+                event.preventDefault();
+                event.stopImmediatePropagation();
+              }
+            };
+            addEventListener('click', window.clickGuard, { capture: true, once: true });
             """;
 
     enum Theme {
@@ -146,20 +162,15 @@ final class Browser implements AutoCloseable {
         click(() -> await(css, text));
     }
 
-    /** The page may put another in its place at any moment. */
+    /** Repeats a click that missed. The page may replace or move the element between the steps of one click. */
     private void click(Supplier<WebElement> wanted) {
         wait.until(_ -> {
             WebElement element = wanted.get();
-            driver.executeScript("arguments[0].scrollIntoView({block: 'center'})", element);
             if (!element.isEnabled()) return false;
+            run(GUARD_CLICK, element);
             element.click();
-            return true;
+            return !Boolean.TRUE.equals(run("return window.isClickPending"));
         });
-    }
-
-    /** Says yes to the question that the page asks. */
-    void confirm() {
-        wait.until(ExpectedConditions.alertIsPresent()).accept();
     }
 
     /** Presses a button of the open dialog, and waits until the dialog has closed. */
