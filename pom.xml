@@ -478,7 +478,7 @@
                 <test.long>true</test.long>
             </properties>
         </profile>
-        <!-- `mvn test -Pquick` is the first answer: the tracker's main operations and the agent's faster packages. -->
+        <!-- `mvn -T2 test -Pquick` is the first answer: the tracker's main operations and the agent's faster packages. -->
         <profile>
             <id>quick</id>
             <build>
@@ -495,9 +495,13 @@
                                 <include>**/agent/**/*Test.java</include>
                             </includes>
                             <excludes>
+                                <exclude>**/agent/artifact/**</exclude>
                                 <exclude>**/agent/cli/**</exclude>
                                 <exclude>**/agent/daemon/**</exclude>
                                 <exclude>**/agent/download/**</exclude>
+                                <exclude>**/agent/gateway/**</exclude>
+                                <exclude>**/agent/hub/**</exclude>
+                                <exclude>**/agent/page/**</exclude>
                                 <exclude>**/agent/simulate/**</exclude>
                                 <exclude>**/agent/store/**</exclude>
                                 <exclude>**/agent/transfer/**</exclude>

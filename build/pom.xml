@@ -60,4 +60,14 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- The first answer does not wait for the format check. -->
+        <profile>
+            <id>quick</id>
+            <properties>
+                <exec.skip>true</exec.skip>
+            </properties>
+        </profile>
+    </profiles>
 </project>
