@@ -478,7 +478,7 @@
                 <test.long>true</test.long>
             </properties>
         </profile>
-        <!-- `mvn -T2 test -Pquick` is the first answer: the tracker's main operations and the agent's faster packages. -->
+        <!-- `mvn -q -T2 test -Pquick` is the first answer: the tracker's main operations and the agent's faster packages. -->
         <profile>
             <id>quick</id>
             <build>
@@ -505,7 +505,8 @@
                                 <exclude>**/agent/simulate/**</exclude>
                                 <exclude>**/agent/store/**</exclude>
                                 <exclude>**/agent/transfer/**</exclude>
-                                <exclude>**/agent/transport/udp/**</exclude>
+                                <exclude>**/agent/transport/**</exclude>
+                                <exclude>**/agent/tree/**</exclude>
                                 <exclude>**/*FuzzTest.java</exclude>
                             </excludes>
                         </configuration>

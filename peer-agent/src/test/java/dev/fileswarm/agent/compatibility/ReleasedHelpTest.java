@@ -27,7 +27,9 @@ class ReleasedHelpTest {
     void the_help_has_no_breaking_change(@TempDir Path folder) throws IOException {
         String current = new CommandLineRunner(folder).run("help", "--json").out();
 
-        assertThat(breakingChanges(released(), current)).isEmpty();
+        assertThat(breakingChanges(released(), current))
+                .as("changes that break scripts; see \"Compatibility\" in CONTRIBUTING.md")
+                .isEmpty();
     }
 
     @ParameterizedTest
