@@ -63,8 +63,9 @@ class EarlyDatagramsTest {
         try (LanePair pair = new LanePair(DatagramSettings.standard(), true)) {
             pair.awaitOpen();
 
-            // one that came later may be heard first
-            Await.until(() -> pair.taker.figures().missedPackets() == 0);
+            // Compares bytes, because a sender skips packet numbers at random, and those count as missed packets.
+            Await.until(() -> pair.takerTraffic.down().totalBytes()
+                    == pair.giverTraffic.up().totalBytes());
         }
     }
 }
