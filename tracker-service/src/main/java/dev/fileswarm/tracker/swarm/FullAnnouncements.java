@@ -63,14 +63,19 @@ class FullAnnouncements {
                         where("member").is(member).and("epoch").lt(stamp.epoch()));
         Query query = Query.query(where("_id").is(name)).addCriteria(behind);
         Update update = new Update().set("member", member).set("epoch", stamp.epoch());
-        while (mongo.updateFirst(query, update, Mark.class).getMatchedCount() == 0) {
-            if (find(stamp.member().name()).isPresent()) return;
-            try {
-                mongo.insert(new Mark(name, member, stamp.epoch()));
-                return;
-            } catch (DuplicateKeyException e) {
-                // Somebody else was first: perhaps with an older mark, so look again.
-            }
+        if (mongo.updateFirst(query, update, Mark.class).getMatchedCount() > 0) return;
+        if (find(stamp.member().name()).isEmpty() && insert(new Mark(name, member, stamp.epoch()))) return;
+        // Another request may have inserted an older mark since the first update.
+        mongo.updateFirst(query, update, Mark.class);
+    }
+
+    /** Returns false if the peer already has a mark. */
+    private boolean insert(Mark mark) {
+        try {
+            mongo.insert(mark);
+            return true;
+        } catch (DuplicateKeyException e) {
+            return false;
         }
     }
 

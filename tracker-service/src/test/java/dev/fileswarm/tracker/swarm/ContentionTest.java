@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -267,6 +268,26 @@ class ContentionTest {
 
         tracker().api().get("/api/v1/contents/" + early).is(404);
         tracker().api().get("/api/v1/contents/" + late).is(200);
+    }
+
+    @Test
+    void the_later_epoch_wins_when_a_peers_first_two_full_announcements_race() {
+        TestPeer ann = peer("ann");
+        Membership member = Membership.of(tracker().bean(Peers.class).known(PeerName.of(ann.name())));
+        Stamp earlier = new Stamp(member, 1, 1);
+        Stamp later = new Stamp(member, 2, 1);
+        FullAnnouncements marks = tracker().bean(FullAnnouncements.class);
+        FullAnnouncements overtaken = new FullAnnouncements(tracker().bean(MongoOperations.class)) {
+            @Override
+            Optional<Mark> find(PeerName name) {
+                marks.raise(earlier);
+                return super.find(name);
+            }
+        };
+
+        overtaken.raise(later);
+
+        assertThat(marks.over(List.of(earlier, later))).containsExactly(earlier);
     }
 
     @Test
