@@ -7,11 +7,9 @@ import dev.fileswarm.tracker.peer.OutageGrace;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -91,21 +89,15 @@ class Reconciler {
     }
 
     /**
-     * After an outage every lease has expired, and the first subscriber to return would pass a gate alone. So those that
-     * the rollout is waiting for count as online until they have had time to reconnect. Staging waits for every
-     * subscriber, because the rollout may have started before most of them were back.
+     * After an outage every lease has expired, and the first subscriber to return would pass a gate alone. So subscribers
+     * count as online until they have had time to reconnect. A canary that does not return in that time is replaced.
      */
     private List<RolloutState.Participant> participants(RolloutDocument rollout, List<Subscriber> all) {
-        Set<String> awaited = new HashSet<>(rollout.required());
-        awaited.addAll(rollout.canaries());
-        boolean isStaging = rollout.phase() == Phase.STAGING;
         Instant now = clock.instant();
         return all.stream()
                 .map(one -> new RolloutState.Participant(
                         one.key(),
-                        one.peer().online()
-                                || ((isStaging || awaited.contains(one.key()))
-                                        && grace.excuses(one.peer().lastSeenAt(), now)),
+                        one.peer().online() || grace.excuses(one.peer().lastSeenAt(), now),
                         one.reportIn(rollout).state()))
                 .toList();
     }

@@ -6,7 +6,6 @@ import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +14,8 @@ class RolloutAfterOutageTest {
     @Test
     void the_first_subscriber_to_return_does_not_pass_a_gate_alone() {
         try (TestTracker tracker = TestTracker.borrow()) {
-            TestPeer first = TestPeer.registered(tracker.api(), "first");
-            TestPeer second = TestPeer.registered(tracker.api(), "second");
-            for (TestPeer peer : List.of(first, second))
-                TestRollout.subscribe(peer, "ann/model:latest").is(204);
+            TestPeer first = subscriber(tracker, "first", "ann/model:latest");
+            TestPeer second = subscriber(tracker, "second", "ann/model:latest");
             TestRollout rollout = TestRollout.start(
                     TestPeer.registered(tracker.api(), "ann"), "model", 1, Map.of("together", "true"));
 
@@ -38,10 +35,8 @@ class RolloutAfterOutageTest {
     @Test
     void a_rollout_that_starts_right_after_an_outage_waits_for_those_not_back_yet() {
         try (TestTracker tracker = TestTracker.borrow()) {
-            TestPeer first = TestPeer.registered(tracker.api(), "first");
-            TestPeer second = TestPeer.registered(tracker.api(), "second");
-            for (TestPeer peer : List.of(first, second))
-                TestRollout.subscribe(peer, "ann/site:latest").is(204);
+            TestPeer first = subscriber(tracker, "first", "ann/site:latest");
+            TestPeer second = subscriber(tracker, "second", "ann/site:latest");
 
             tracker.clock().advance(Duration.ofMinutes(1));
             first.signIn(42_000, 42_001).is(201);
@@ -54,5 +49,30 @@ class RolloutAfterOutageTest {
             rollout.report(second, "staged");
             assertThat(rollout.read().text("phase")).isEqualTo("released");
         }
+    }
+
+    @Test
+    void a_canary_rollout_right_after_an_outage_counts_those_not_back_yet() {
+        try (TestTracker tracker = TestTracker.borrow()) {
+            TestPeer first = subscriber(tracker, "first", "ann/app:latest");
+            TestPeer second = subscriber(tracker, "second", "ann/app:latest");
+
+            tracker.clock().advance(Duration.ofMinutes(1));
+            first.signIn(42_000, 42_001).is(201);
+            TestRollout rollout =
+                    TestRollout.start(TestPeer.registered(tracker.api(), "ann"), "app", 1, Map.of("canary", "2"));
+            rollout.report(first, "live");
+            assertThat(rollout.read().text("phase")).isEqualTo("canary");
+
+            second.signIn(42_000, 42_001).is(201);
+            rollout.report(second, "live");
+            assertThat(rollout.read().text("phase")).isEqualTo("released");
+        }
+    }
+
+    private static TestPeer subscriber(TestTracker tracker, String name, String reference) {
+        TestPeer peer = TestPeer.registered(tracker.api(), name);
+        TestRollout.subscribe(peer, reference).is(204);
+        return peer;
     }
 }
