@@ -170,8 +170,10 @@ final class UploadLedger {
             String why = upload.isRefusedTheRest ? "it was refused the rest" : end;
             Duration took = Duration.ofNanos(upload.lastNanos - upload.startNanos);
             LaneFigures figures = upload.lane == null ? null : upload.lane.figures(); // not under this
-            if (figures != null && isProven(figures)) upload.prove();
-            addFinished(upload.bytes());
+            if (figures != null && isProven(figures)) {
+                addFinished(upload.unprovenBytes);
+                upload.prove();
+            }
             Carried carried = Carried.of(upload.tcpBytes, upload.udpBytes, figures);
             log.info(
                     "Upload of {} to {} ends after {} in {} ms: {}",
@@ -191,6 +193,7 @@ final class UploadLedger {
             Map.Entry<Key, Running> entry = entries.next();
             if (!isFinished.test(entry.getKey(), entry.getValue())) continue;
             entries.remove();
+            finishedBytes += entry.getValue().bytes();
             removed.add(Map.entry(entry.getKey(), entry.getValue()));
         }
         return removed;

@@ -11,6 +11,8 @@ import dev.fileswarm.agent.transport.LaneFigures;
 import dev.fileswarm.agent.wire.Follow;
 import dev.fileswarm.agent.wire.Frame;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UploadLedgerTest {
@@ -53,6 +55,19 @@ class UploadLedgerTest {
     }
 
     @Test
+    void the_total_does_not_drop_while_an_upload_is_being_finished() {
+        ScriptedLane lane = new ScriptedLane();
+        lane.rttNanos = 5;
+        ledger.sent(BOB, content, 100, lane);
+        List<Long> totals = new ArrayList<>();
+        lane.onFigures = () -> totals.add(ledger.bytes());
+
+        ended();
+
+        assertThat(totals).containsExactly(100L);
+    }
+
+    @Test
     void a_lane_that_works_brings_nothing_back_of_one_that_did_not() {
         ledger.sent(BOB, content, 262_144, new ScriptedLane());
         ScriptedLane next = new ScriptedLane();
@@ -78,9 +93,11 @@ class UploadLedgerTest {
 
     private static final class ScriptedLane implements Lane {
         private long rttNanos;
+        private Runnable onFigures = () -> {};
 
         @Override
         public LaneFigures figures() {
+            onFigures.run();
             return new LaneFigures(rttNanos, rttNanos, 200, 0, 0, 0, 0);
         }
 
