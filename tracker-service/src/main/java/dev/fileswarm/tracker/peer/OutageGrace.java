@@ -32,7 +32,7 @@ public final class OutageGrace {
 
     /** False before the recovery too, so that a clock that was set back does not prolong the period. */
     synchronized boolean isActive(Instant now) {
-        return recoveredAt != null && isWithinLease(recoveredAt, now);
+        return recoveredAt != null && !now.isBefore(recoveredAt) && now.isBefore(recoveredAt.plus(Presence.LEASE));
     }
 
     /**
@@ -40,14 +40,13 @@ public final class OutageGrace {
      * or this tracker's start, unless the peer has been seen since.
      */
     public synchronized boolean excuses(Instant lastSeenAt, Instant now) {
-        return !isReachable(now) || (lastSeenAt.isBefore(reachableSince) && isWithinLease(reachableSince, now));
+        // The caller may have read its clock just before the recovery was recorded.
+        boolean isInGrace =
+                now.isAfter(reachableSince.minus(MAX_GAP)) && now.isBefore(reachableSince.plus(Presence.LEASE));
+        return !isReachable(now) || (lastSeenAt.isBefore(reachableSince) && isInGrace);
     }
 
     private boolean isReachable(Instant now) {
         return lastResponse != null && !now.isAfter(lastResponse.plus(MAX_GAP));
-    }
-
-    private static boolean isWithinLease(Instant start, Instant now) {
-        return !now.isBefore(start) && now.isBefore(start.plus(Presence.LEASE));
     }
 }

@@ -56,6 +56,18 @@ class OutageGraceTest {
     }
 
     @Test
+    void a_peer_is_excused_if_the_caller_read_its_clock_just_before_the_recovery() {
+        grace.storeResponded(START);
+        Instant back = START.plusSeconds(100);
+        grace.storeResponded(back);
+
+        assertThat(grace.excuses(START.plusSeconds(1), back.minusMillis(1))).isTrue();
+        assertThat(grace.excuses(START.plusSeconds(1), back.minusSeconds(60)))
+                .as("a clock that was set back")
+                .isFalse();
+    }
+
+    @Test
     void a_second_outage_restarts_the_period() {
         grace.storeResponded(START);
         grace.storeResponded(START.plusSeconds(20));
