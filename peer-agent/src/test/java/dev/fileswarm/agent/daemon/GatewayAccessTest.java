@@ -236,13 +236,13 @@ class GatewayAccessTest {
 
     @Test
     void makesAClientWaitUntilAnIdleConnectionIsClosed() throws Exception {
-        GatewaySettings.Bounds one = new GatewaySettings.Bounds(1, Duration.ofMillis(700), PATIENT.sources());
+        GatewaySettings.Bounds one = new GatewaySettings.Bounds(1, Duration.ofSeconds(3), PATIENT.sources());
         try (TestGateway gateway = new TestGateway(anna, TestGateway.onLoopback(1 << 20, one))) {
             long startNanos = System.nanoTime();
             try (Socket idle = new Socket(InetAddress.ofLiteral("127.0.0.1"), gateway.address.port());
                     Socket second = gateway.connect(FILE, "localhost")) {
                 assertThat(TestGateway.readHead(second)).startsWith("HTTP/1.1 200");
-                assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofMillis(600));
+                assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofMillis(2_900));
                 assertThat(idle.getInputStream().read()).isEqualTo(-1);
             }
         }

@@ -100,6 +100,16 @@ class GatewayCacheTest {
                 .isEqualTo(-1);
     }
 
+    /** The gateway records the use of a file's last chunk after it has sent the body, and before it closes the connection. */
+    private void downloadUntilClosed(Offered file) throws Exception {
+        try (Socket client = gateway.connect(file.path(), "localhost")) {
+            TestGateway.readHead(client);
+            assertThat(Arrays.mismatch(client.getInputStream().readAllBytes(), file.bytes()))
+                    .as("first wrong byte")
+                    .isEqualTo(-1);
+        }
+    }
+
     private Path cached(Offered file) {
         return gateway.cacheFolder().resolve(file.id().toString());
     }
@@ -175,9 +185,9 @@ class GatewayCacheTest {
         Offered second = offer("anna", 300_000);
         Offered third = offer("anna", 600_000);
         startGateway(950_000, PATIENT);
-        download(first);
-        download(second);
-        download(first);
+        downloadUntilClosed(first);
+        downloadUntilClosed(second);
+        downloadUntilClosed(first);
         gateway.close();
         agents.stop("ben");
         startGateway(950_000, PATIENT);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -73,17 +74,21 @@ class SubscriptionHooksTest extends SubscriberFixture {
     @Test
     void a_hook_that_hangs_is_ended_with_its_children() throws Exception {
         ben().subscribe(new Subscription(
-                APP, into.toString(), 2, null, "sleep 600 & echo $! >../runs; seq 5000; wait", 1, false));
+                APP, into.toString(), 2, null, "sleep 600 & echo $! >../runs; seq 5000; wait", 3, false));
         push("one");
         tracker.release(APP);
 
         assertThat(await(State.FAILED, 1).progress().reason())
-                .startsWith("the hook timed out after 1 s: ...")
+                .startsWith("the hook timed out after 3 s: ...")
                 .endsWith("4999\n5000");
         Path stat = Path.of("/proc", hookRuns().getFirst(), "cmdline");
-        TestAgent.until(
-                "the child's end",
-                () -> !Files.exists(stat) || Files.readString(stat).isEmpty());
+        TestAgent.until("the child's end", () -> {
+            try {
+                return Files.readString(stat).isEmpty();
+            } catch (IOException e) {
+                return !Files.exists(stat);
+            }
+        });
     }
 
     @Test

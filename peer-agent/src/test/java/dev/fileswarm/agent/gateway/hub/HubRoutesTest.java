@@ -11,8 +11,6 @@ import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.transfer.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -71,16 +69,12 @@ class HubRoutesTest {
     }
 
     private String startGateway(CommandLineRunner home, String name, String setting) throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
         Files.writeString(
-                home.home().resolve("config.toml"),
-                "\ngateway-port = " + port + "\n" + setting + "\n",
-                StandardOpenOption.APPEND);
+                home.home().resolve("config.toml"), "\ngateway-port = 0\n" + setting + "\n", StandardOpenOption.APPEND);
         homes.start(home, name);
-        return "http://127.0.0.1:" + port;
+        push(home, "probe", Map.of("file", name));
+        String link = home.run("link", name + "/probe").out();
+        return link.substring(0, link.indexOf("/links/"));
     }
 
     @AfterAll
