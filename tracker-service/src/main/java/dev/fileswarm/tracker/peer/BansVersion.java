@@ -39,7 +39,7 @@ class BansVersion {
 
     /** Also sees what other trackers wrote. Requests tell that the store is away. */
     @Scheduled(fixedDelay = LOOK_EVERY_MILLIS)
-    void look() {
+    synchronized void look() {
         try {
             Document bans = mongo.findOne(THE_ONE, Document.class, COLLECTION);
             if (bans != null) current = bans.get(VERSION, Number.class).longValue();
