@@ -17,8 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Shows how far the downloads of this home are below the prompt, and what they came to above it. One virtual thread; it looks
@@ -35,6 +37,9 @@ final class ShellDownloads implements AutoCloseable {
 
     /** Those that ran at the last look, by path, and whether each is reported in full. Used by the thread. */
     private final Map<Path, Boolean> running = new HashMap<>();
+
+    /** All downloads at the last look; null before the first. Used by the thread. */
+    private Set<Path> listed;
 
     private volatile boolean isVerbose;
 
@@ -76,21 +81,29 @@ final class ShellDownloads implements AutoCloseable {
         }
     }
 
-    private void lookNow() throws IOException, AgentException {
+    void lookNow() throws IOException, AgentException {
         Optional<AgentService> agent = BackgroundAgent.running(invocation.home());
         List<DownloadStatus> all = agent.isPresent() ? agent.get().downloads().list() : List.of();
         for (DownloadStatus download : all) {
             boolean isRunning = download.state().equals(DownloadStatus.RUNNING);
             if (isRunning) running.putIfAbsent(path(download), isVerbose);
             else if (running.containsKey(path(download))) ended(agent.get(), download, running.remove(path(download)));
+            else if (ranBetweenLooks(download)) ended(agent.get(), download, isVerbose);
         }
-        running.keySet().retainAll(all.stream().map(ShellDownloads::path).toList());
+        listed = all.stream().map(ShellDownloads::path).collect(Collectors.toSet());
+        running.keySet().retainAll(listed);
         List<String> lines = all.stream()
                 .filter(download -> download.state().equals(DownloadStatus.RUNNING))
                 .limit(MAX_LINES)
                 .map(download -> Printable.of(DownloadTable.line(download)))
                 .toList();
         console.showProgress(lines);
+    }
+
+    private boolean ranBetweenLooks(DownloadStatus download) {
+        return listed != null
+                && !listed.contains(path(download))
+                && download.state().equals(DownloadStatus.FINISHED);
     }
 
     private void ended(AgentService agent, DownloadStatus download, boolean inFull) throws IOException, AgentException {

@@ -1,0 +1,56 @@
+package dev.fileswarm.agent.cli.command.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.cli.AgentHomes;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.shell.PipedConsole;
+import dev.fileswarm.agent.transfer.Await;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ShellDownloadsTest {
+    private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
+
+    @Test
+    void reports_a_download_that_ran_between_two_looks_but_none_from_before_the_first(@TempDir Path folder)
+            throws Exception {
+        AgentHomes homes = new AgentHomes(folder);
+        try {
+            CommandLineRunner anna = homes.online("anna");
+            CommandLineRunner ben = homes.online("ben");
+            PrintStream terminal = new PrintStream(shown, true, StandardCharsets.UTF_8);
+            ShellDownloads downloads = new ShellDownloads(
+                    new Invocation(ben.surroundings().with(terminal, terminal, null), new GlobalOptions()),
+                    new PipedConsole(InputStream.nullInputStream(), terminal, terminal));
+
+            transfer(folder.resolve("earlier.txt"), anna, ben);
+            downloads.lookNow();
+            transfer(folder.resolve("quick.txt"), anna, ben);
+            downloads.lookNow();
+            downloads.lookNow();
+
+            assertThat(shown.toString(StandardCharsets.UTF_8))
+                    .containsOnlyOnce("quick.txt")
+                    .doesNotContain("earlier.txt");
+        } finally {
+            homes.stop();
+        }
+    }
+
+    private static void transfer(Path file, CommandLineRunner from, CommandLineRunner to) throws Exception {
+        String name = file.getFileName().toString();
+        AgentHomes.succeed(from, "offer", Files.writeString(file, name).toString());
+        AgentHomes.succeed(to, "get", name, "--background");
+        Await.until(() ->
+                to.run("downloads").out().lines().anyMatch(line -> line.contains(name) && line.contains("finished")));
+    }
+}
