@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,8 +35,8 @@ public final class BackgroundAgent {
     private static final long TELL_AFTER_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long POLL_MILLIS = 25;
 
-    /** Two threads of a shell may need the agent at the same moment; held while one waits for its start. */
-    private static final ReentrantLock STARTING = new ReentrantLock();
+    /** Two threads of a shell may need the agent at the same moment; a home's lock is held while one waits for its start. */
+    private static final Map<Path, ReentrantLock> STARTING = new ConcurrentHashMap<>();
 
     /** What the launcher gives to Java. */
     private static final String JAVA_OPTIONS = "FILESWARM_JAVA_OPTS";
@@ -60,7 +61,8 @@ public final class BackgroundAgent {
     /** The running agent, or one started now, which is told. @param limits of one that is started */
     public static AgentService runningOrStarted(Invocation invocation, LimitOptions limits)
             throws IOException, InterruptedException {
-        STARTING.lockInterruptibly();
+        ReentrantLock starting = STARTING.computeIfAbsent(invocation.home().folder(), _ -> new ReentrantLock());
+        starting.lockInterruptibly();
         try {
             Optional<AgentService> running = running(invocation.home());
             if (running.isPresent()) return running.get();
@@ -76,7 +78,7 @@ public final class BackgroundAgent {
             }
             return start(invocation, name, limits);
         } finally {
-            STARTING.unlock();
+            starting.unlock();
         }
     }
 
