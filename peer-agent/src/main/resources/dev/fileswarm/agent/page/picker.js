@@ -4,7 +4,7 @@ import { Dialog } from '/kit/dialog.js';
 import { size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { sortBy } from '/kit/order.js';
-import { html, useEffect, useMemo, useRef, useState } from '/kit/preact.js';
+import { html, useLayoutEffect, useMemo, useRef, useState } from '/kit/preact.js';
 import { Empty, Loading, Notice } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { post } from '/page/agent/api.js';
@@ -46,7 +46,8 @@ export function Picker({ title, start, action, withFiles = false, onChoose, onCl
       if (request === requests.current) setProblem(/** @type {Error} */ (error).message);
     }
   }
-  useEffect(() => void open(start), [start]);
+  // Before the first paint, so that it cannot overwrite what the user has typed.
+  useLayoutEffect(() => void open(start), [start]);
 
   const rows = useMemo(() => {
     const entries = sortBy(listing?.entries ?? [], (entry) => entry.name);
