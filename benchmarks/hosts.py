@@ -167,7 +167,7 @@ class Agents:
             if self.processes[host].poll() is not None:
                 fail(f"agent {host} ended: {self.last_lines(host)}")
             time.sleep(0.05)
-        self.await_line(os.path.join(self.work, f"agent-{host}.log"), "is online", self.processes[host])
+        self.await_line(os.path.join(self.work, f"agent-{host}.log"), "is online at ", self.processes[host])
 
     def await_line(self, path, words, process):
         while words not in open(path).read():

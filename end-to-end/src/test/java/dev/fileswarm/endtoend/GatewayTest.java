@@ -51,7 +51,7 @@ class GatewayTest {
                 + gateway.await("the gateway is at .*:(\\d+)/").group(1);
         version = origin + "/artifacts/gw-anna/gw-site/v1/";
         token = owner.run("gateway", "--print-token").expect(0).out().strip();
-        gateway.await("is online");
+        gateway.await("is online at ");
     }
 
     private static Path writeSite(Path site) throws IOException {

@@ -54,6 +54,7 @@ class HuggingFaceTest {
         Running running = gateway.start("gateway", "--bind", "0.0.0.0", "--port", "0", "--trust", OWNER);
         endpoint = "http://127.0.0.1:"
                 + running.await("gateway is at http://\\S+:(\\d+)").group(1);
+        running.await("is online at ");
     }
 
     @AfterAll

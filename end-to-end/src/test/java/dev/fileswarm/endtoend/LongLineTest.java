@@ -44,7 +44,7 @@ class LongLineTest {
                         line.on("a", Fileswarm.at(folder.resolve("anna")).with("FILESWARM_TRACKER", url));
                 Fileswarm ben = line.on("b", Fileswarm.at(folder.resolve("ben")).with("FILESWARM_TRACKER", url));
                 try (Running giver = anna.start("peer", "anna")) {
-                    giver.await("is online");
+                    giver.await("is online at ");
                     anna.run("offer", file.toString()).expect(0);
                     ben.run("register", "ben").expect(0);
                     fetch(ben, into);

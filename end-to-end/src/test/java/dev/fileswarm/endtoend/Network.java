@@ -62,7 +62,7 @@ final class Network implements AutoCloseable {
         List<Running> peers =
                 Stream.of(names).map(name -> home(name).start("peer", name)).toList();
         running.addAll(peers);
-        peers.forEach(peer -> peer.await("is online"));
+        peers.forEach(peer -> peer.await("is online at "));
         return peers;
     }
 

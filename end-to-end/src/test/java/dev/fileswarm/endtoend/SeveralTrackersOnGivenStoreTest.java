@@ -79,7 +79,7 @@ class SeveralTrackersOnGivenStoreTest {
     private void peer(Fileswarm home, String name) {
         Running peer = home.start("peer", name);
         running.add(peer);
-        peer.await("is online");
+        peer.await("is online at ");
     }
 
     private static String status(Fileswarm home) {

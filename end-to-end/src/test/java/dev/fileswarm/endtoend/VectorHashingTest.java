@@ -34,7 +34,7 @@ class VectorHashingTest {
             network.home("vera")
                     .run("offer", first.toString(), second.toString())
                     .expect(0);
-            vito.await("is online");
+            vito.await("is online at ");
 
             network.home("vito")
                     .run("get", "first.bin", "--into", into.toString())

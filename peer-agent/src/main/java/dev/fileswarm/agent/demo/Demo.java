@@ -40,7 +40,7 @@ public final class Demo implements AutoCloseable {
     private static final String REFERENCE = PUBLISHER + "/" + ARTIFACT;
 
     private static final Pattern TRACKER_READY = Pattern.compile("tracker listening on (http\\S+)");
-    private static final Pattern PEER_READY = Pattern.compile("is online");
+    private static final Pattern PEER_READY = Pattern.compile("is online at ");
     private static final Duration ROLLOUT_TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
