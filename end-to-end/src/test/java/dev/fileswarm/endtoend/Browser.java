@@ -186,6 +186,12 @@ final class Browser implements AutoCloseable {
                         .noneMatch(element -> element.getText().contains(text)));
     }
 
+    /** Waits until the URL has the ending. A search field changes the URL when it applies its filter. */
+    void awaitUrl(String ending) {
+        wait.withMessage(() -> "a URL that ends with " + ending + ", not " + url())
+                .until(_ -> url().endsWith(ending));
+    }
+
     /** The texts of all such elements, read at one instant. */
     List<String> texts(String css) {
         return strings(run("return Array.from(document.querySelectorAll(arguments[0]), (e) => e.innerText)", css));

@@ -184,6 +184,8 @@ class MainJobTest {
         Path file = network.file("gone.bin", 1000, 7);
         network.home("mia").run("offer", file.toString()).expect(0);
         network.home("mia").run("withdraw", "gone.bin").expect(0);
+        await().atMost(Fileswarm.TIMEOUT) // the agent tells the tracker in the background
+                .until(() -> network.home("max").run("search-file", "gone.bin").status() == 3);
 
         Fileswarm.Result got = network.home("max").run("get", "gone.bin");
         assertThat(got.expect(3).err()).contains("gone.bin").doesNotContain("Exception");

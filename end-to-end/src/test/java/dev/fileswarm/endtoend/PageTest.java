@@ -45,7 +45,7 @@ class PageTest {
             pete.run("register", "pete").expect(0);
             Running gateway = pete.start("gateway", "--port", "0");
             network.peer("paula");
-            gateway.await("is online");
+            gateway.await("is online at ");
             browser.open(pete.run("page", "--no-browser").expect(0).out().strip());
 
             chooseFolderAndLimit();
@@ -66,7 +66,7 @@ class PageTest {
         browser.click("nav a", "Settings");
         browser.click(".download-folder");
         pick(into);
-        browser.click("dialog button", "Use this folder");
+        browser.confirm("Use this folder");
         browser.await("input[name=downBytesPerSecond]").sendKeys("0.2", Keys.ENTER);
         browser.await("body", "Limits saved");
 
@@ -81,8 +81,8 @@ class PageTest {
         paula.run("offer", film.toString()).expect(0);
         browser.click("nav a", "Browse");
         browser.await("input[type=search]").sendKeys("paula");
-        browser.await(ROW, FILM);
-        browser.click("button[aria-label='Create link']");
+        browser.awaitUrl("?q=paula");
+        browser.click(browser.await(ROW, FILM), "button[aria-label='Create link']");
         browser.await("dialog code", "http://127.0.0.1:");
         browser.await("dialog button[title='Copy link']");
         browser.confirm("Close");
@@ -116,6 +116,7 @@ class PageTest {
 
         browser.click("nav a", "Browse");
         browser.await("input[type=search]").sendKeys("page-model");
+        browser.awaitUrl("?q=page-model");
         browser.click(ROW + " a", "page-model");
         browser.click("main a", "Changes");
         assertThat(browser.await(ROW, "weights/shard-1.bin").getText()).contains("Changed");
@@ -198,7 +199,11 @@ class PageTest {
         browser.await(".contacts a", "Private");
         browser.await(".composer input").sendKeys("between us", Keys.ENTER);
         browser.await(".message.is-own", "between us");
-        assertThat(paula.run("inbox").expect(0).out()).contains("pete: got it", "pete (private): between us");
+        StringBuilder inbox = new StringBuilder(); // the command prints each message once
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() -> assertThat(
+                                inbox.append(paula.run("inbox").expect(0).out()))
+                        .contains("pete: got it", "pete (private): between us"));
 
         browser.reload();
         browser.await(".message", "have you <i>seen</i> it?");

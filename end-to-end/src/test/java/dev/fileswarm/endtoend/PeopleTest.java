@@ -1,6 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +46,12 @@ class PeopleTest {
         ben.await("a message from anna");
         ben.kill();
         shell.type("message ben sent while away");
-        shell.await("sent to ben");
+        await().atMost(Fileswarm.TIMEOUT)
+                .until(() -> shell.output()
+                                .lines()
+                                .filter(line -> line.contains("sent to ben"))
+                                .count()
+                        == 2);
 
         ben = network.peer("ben");
         ben.await("a message from anna");

@@ -164,6 +164,7 @@ class PredecessorsTest {
                         .out())
                 .contains("chunks 0 to 9")
                 .contains("already-offered");
+        bert.run("search-file", "chunks.bin", "--wait", "60").expect(0); // chunks are announced in the background
         Fileswarm.Result found = shell(
                 bert,
                 "searchFile chunks.bin",
@@ -293,9 +294,10 @@ class PredecessorsTest {
             assertThat(second.awaitExit()).isZero();
         }
         assertThat(Files.mismatch(file, into.resolve("goes-on.bin"))).isEqualTo(-1);
-        assertThat(hugo.run("status").out())
-                .as("nothing is left for that agent")
-                .contains("no agent runs");
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() -> assertThat(hugo.run("status").out())
+                        .as("nothing is left for that agent")
+                        .contains("no agent runs"));
     }
 
     @Test

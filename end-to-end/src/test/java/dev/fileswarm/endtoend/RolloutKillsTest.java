@@ -117,7 +117,9 @@ class RolloutKillsTest {
     private Set<Path> readUntil(AtomicBoolean isOver) throws IOException {
         Set<Path> seen = new HashSet<>();
         Set<String> started = new HashSet<>();
-        while (!isOver.get()) {
+        boolean isLastPass = false;
+        while (!isLastPass) {
+            isLastPass = isOver.get();
             for (String name : SUBSCRIBERS) {
                 Path current = into(name).resolve("current");
                 if (Files.exists(current, LinkOption.NOFOLLOW_LINKS)) started.add(name);

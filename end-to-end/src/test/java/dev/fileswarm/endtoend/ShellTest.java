@@ -92,9 +92,10 @@ class ShellTest {
         terminals.await("ben", "^ben>\\z"); // nothing below it: progress is gone with the download
 
         terminals.await("anna", "ben is downloading film.mkv");
-        assertThat(terminals.lastLine("anna")).isEqualTo("anna> half a line");
+        terminals.await("anna", "^anna> half a line\\z");
         terminals.press("anna", "C-c");
         terminals.await("anna", "Press Ctrl-D to exit");
+        terminals.await("anna", "^anna>\\z");
         terminals.type("anna", "searchF");
         terminals.press("anna", "Tab");
         terminals.await("anna", "^anna> searchFile$");
@@ -147,9 +148,11 @@ class ShellTest {
     @Test
     @Order(6)
     void the_shell_says_when_the_tracker_goes_and_when_it_is_back() {
-        network.restartTracker();
-
+        network.tracker().kill();
         terminals.await("anna", "trying again");
+        terminals.await("anna", "the tracker is unreachable");
+
+        network.restartTracker();
         terminals.await("anna", "reconnected to the tracker");
         terminals.await("anna", "^anna>\\z");
     }

@@ -67,12 +67,6 @@ final class Terminals implements AutoCloseable {
                 .stripTrailing();
     }
 
-    /** The last line on the screen, where nothing else stands at the bottom. */
-    String lastLine(String name) {
-        String screen = screen(name);
-        return screen.substring(screen.lastIndexOf('\n') + 1);
-    }
-
     /** Waits until the pattern is found on the screen. */
     String await(String name, String pattern) {
         Pattern compiled = Pattern.compile(pattern, Pattern.MULTILINE);

@@ -103,8 +103,8 @@ class TrackerPageTest {
 
         signInAndOpen("files");
         browser.await("input[type=search]").sendKeys("report");
+        browser.awaitUrl("#/files?q=report");
         browser.await("[role=status]", "3 files");
-        assertThat(browser.url()).endsWith("#/files?q=report");
         assertThat(browser.texts(ROW + " .cell-main"))
                 .map(name -> name.substring(0, 8))
                 .containsExactly("report 9", "report 1", "report <");
