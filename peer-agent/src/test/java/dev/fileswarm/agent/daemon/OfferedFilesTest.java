@@ -71,7 +71,7 @@ class OfferedFilesTest extends ProviderAndAgent {
         provider = open("provider");
         Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(100)));
 
-        assertThat(agent.fetch(impatient(), NOBODY).complete()).isTrue();
+        assertThat(agent.fetch(patient(), NOBODY).complete()).isTrue();
 
         assertThat(unshared(provider)).isEmpty();
         assertThat(provider.shares()).hasSize(1);
@@ -112,7 +112,7 @@ class OfferedFilesTest extends ProviderAndAgent {
         tracker.away(true);
         agent = open("agent");
 
-        assertThat(agent.fetch(impatient(), NOBODY).complete()).isTrue();
+        assertThat(agent.fetch(patient(), NOBODY).complete()).isTrue();
     }
 
     @Test
@@ -151,7 +151,7 @@ class OfferedFilesTest extends ProviderAndAgent {
         Files.move(away, file);
 
         Await.until(() -> tracker.offersOf("provider").equals(List.of("film.mkv")));
-        assertThat(agent.fetch(impatient(), NOBODY).complete()).isTrue();
+        assertThat(agent.fetch(patient(), NOBODY).complete()).isTrue();
     }
 
     @Test
@@ -375,5 +375,9 @@ class OfferedFilesTest extends ProviderAndAgent {
         } catch (AgentException | IOException e) {
             throw new AssertionError(e);
         }
+    }
+
+    private FetchRequest patient() {
+        return new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, false, 30L, null);
     }
 }

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.model.Credential;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.PeerAddress;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.transport.tcp.ClosedPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,12 +64,6 @@ class TrackerClientTest {
         byte[] root = new byte[Digest.BYTES];
         Arrays.fill(root, (byte) seed);
         return new ContentId(Digest.of(root), ChunkLayout.standard(sizeBytes));
-    }
-
-    private static int freePort() throws IOException {
-        try (java.net.ServerSocket socket = new java.net.ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     private Session register() throws TrackerException {
@@ -262,15 +257,13 @@ class TrackerClientTest {
 
     @Test
     void where_nothing_listens_each_try_is_told_and_the_error_names_address_and_remedy() throws IOException {
-        int freePort = freePort();
-        try (TrackerClient nowhere = client("http://127.0.0.1:" + freePort)) {
+        try (ClosedPort closed = new ClosedPort();
+                TrackerClient nowhere = client(closed.url())) {
             TrackerUnreachableException gone = catchThrowableOfType(TrackerUnreachableException.class, nowhere::info);
 
-            assertThat(gone)
-                    .hasMessageContaining("http://127.0.0.1:" + freePort)
-                    .hasMessageContaining("connection refused");
+            assertThat(gone).hasMessageContaining(closed.url()).hasMessageContaining("connection refused");
             assertThat(gone.whatToCheck()).contains("check that the tracker is running");
-            assertThat(retries).hasSize(2).allMatch(retry -> retry.contains("127.0.0.1:" + freePort));
+            assertThat(retries).hasSize(2).allMatch(retry -> retry.contains("127.0.0.1:" + closed.number()));
             assertThat(retries).extracting(retry -> retry.substring(0, 3)).containsExactly("1/2", "2/2");
         }
     }
@@ -300,7 +293,8 @@ class TrackerClientTest {
 
     @Test
     void the_next_address_answers_when_the_first_does_not_and_is_kept() throws IOException {
-        try (TrackerClient two = client("http://127.0.0.1:" + freePort(), fake.url())) {
+        try (ClosedPort closed = new ClosedPort();
+                TrackerClient two = client(closed.url(), fake.url())) {
             assertThat(two.info().trackerId()).isEqualTo(FakeTracker.TRACKER_ID);
             assertThat(two.info().trackerId()).isEqualTo(FakeTracker.TRACKER_ID);
             assertThat(two.url()).isEqualTo(fake.url());

@@ -222,6 +222,9 @@ class BackgroundAgentTest {
                 assertThat(alice.run("offer", "a.txt").status()).isZero();
 
                 firstWaits.interrupt();
+                // The agent that the first download starts must not take over before the second download does.
+                Await.until(() -> alice.agents().findAny().isPresent());
+                alice.agents().forEach(ProcessHandle::destroyForcibly);
                 first.get();
                 Await.until(() -> isAnother(firsts, agentFile));
                 secondWaits.interrupt();
@@ -231,7 +234,8 @@ class BackgroundAgentTest {
                 Await.until(() -> Files.exists(agentFile));
             } finally {
                 alice.run("stop");
-                alice.agents().forEach(ProcessHandle::destroy); // those that came too late
+                alice.agents().forEach(ProcessHandle::destroyForcibly); // those that came too late
+                Await.until(() -> alice.agents().findAny().isEmpty());
             }
         }
     }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.localapi.LocalApi;
 import dev.fileswarm.agent.localapi.ScriptedAgent;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.transport.tcp.ClosedPort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationHandler;
@@ -75,14 +76,11 @@ class EndedAgentTest {
 
     @Test
     void an_agent_that_listens_no_more_has_a_code_for_programs() throws IOException {
-        int nobody;
-        try (ServerSocket agent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            nobody = agent.getLocalPort();
+        try (ClosedPort nobody = new ClosedPort()) {
+            CommandLineRunner fileswarm = homeWithAgentAt(nobody.number());
+            assertThat(fileswarm.run("downloads", "--json").err()).contains("\"code\":\"agent-ended\"");
+            assertThat(fileswarm.run("status").out()).contains("no agent runs");
         }
-
-        CommandLineRunner fileswarm = homeWithAgentAt(nobody);
-        assertThat(fileswarm.run("downloads", "--json").err()).contains("\"code\":\"agent-ended\"");
-        assertThat(fileswarm.run("status").out()).contains("no agent runs");
     }
 
     @Test

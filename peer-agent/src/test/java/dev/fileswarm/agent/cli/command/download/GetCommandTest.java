@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.agent.transport.tcp.ClosedPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -232,14 +232,13 @@ class GetCommandTest {
     void with_the_tracker_down_each_retry_is_printed_once_and_the_agent_stays_silent() throws IOException {
         CommandLineRunner emil = homes.registered("emil");
         AgentHomes.succeed(emil, "list");
-        FakeTracker gone = FakeTracker.start();
-        gone.close();
+        try (ClosedPort gone = new ClosedPort()) {
+            var ran = emil.with("FILESWARM_TRACKER", gone.url()).run("get", "b.csv", "--give-up-after", "1");
 
-        var ran = emil.with("FILESWARM_TRACKER", gone.url()).run("get", "b.csv", "--give-up-after", "1");
-
-        assertThat(ran.err().lines().filter(line -> line.contains(gone.url())))
-                .isNotEmpty()
-                .doesNotHaveDuplicates();
-        assertThat(ran.err()).doesNotContain("serving meanwhile");
+            assertThat(ran.err().lines().filter(line -> line.contains(gone.url())))
+                    .isNotEmpty()
+                    .doesNotHaveDuplicates();
+            assertThat(ran.err()).doesNotContain("serving meanwhile");
+        }
     }
 }

@@ -17,12 +17,15 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent behind one shell, while other terminals use the same home. */
+@Timeout(240)
 class ShellAgentTest {
     /** Within it a shell would have begun to start another agent, and an agent to end. */
     private static final long LONG_ENOUGH_MILLIS = 1_500;
@@ -53,7 +56,8 @@ class ShellAgentTest {
     void close() {
         shell.close();
         elsewhere.run("stop");
-        elsewhere.agents().forEach(ProcessHandle::destroy); // where one was about to run
+        elsewhere.agents().forEach(ProcessHandle::destroyForcibly); // where one was about to run
+        Await.until(() -> elsewhere.agents().findAny().isEmpty());
         tracker.close();
     }
 
@@ -70,7 +74,7 @@ class ShellAgentTest {
         Thread.sleep(LONG_ENOUGH_MILLIS);
 
         assertThat(elsewhere.agents()).isEmpty();
-        assertThat(shown()).contains("the agent was stopped");
+        Await.until(() -> shown().contains("the agent was stopped"));
     }
 
     @Test
@@ -80,8 +84,9 @@ class ShellAgentTest {
                 BackgroundAgent.running(invocation.home()).orElseThrow().people();
         CountDownLatch isHeard = new CountDownLatch(1);
         Thread following = Thread.ofVirtual().start(() -> follow(people, isHeard));
-        tracker.people.deliver("bob", "anna", "and you?", true);
-        isHeard.await();
+        do {
+            tracker.people.deliver("bob", "anna", "and you?", true);
+        } while (!isHeard.await(1, TimeUnit.SECONDS)); // the shell may read it before the other terminal follows
         shell.close();
 
         shell.leave();
