@@ -34,8 +34,9 @@ class HostileBodiesTest {
 
         @Override
         protected void append(ILoggingEvent event) {
-            if (event.getLevel().isGreaterOrEqual(Level.ERROR)
-                    && event.getFormattedMessage().contains("/api/v1/")) lines.add(event.getFormattedMessage());
+            String message = event.getFormattedMessage();
+            if (message.startsWith("DELETE /api/v1/peers/")) return; // PeerTimesTest makes that request fail
+            if (event.getLevel().isGreaterOrEqual(Level.ERROR) && message.contains("/api/v1/")) lines.add(message);
         }
     }
 

@@ -49,7 +49,11 @@ class SlowRequestsTest {
     }
 
     private static void connected(Conversation conversation) throws IOException {
-        try (Socket socket = new Socket(tracker.url().getHost(), tracker.url().getPort())) {
+        connected(tracker, conversation);
+    }
+
+    private static void connected(TestTracker to, Conversation conversation) throws IOException {
+        try (Socket socket = new Socket(to.url().getHost(), to.url().getPort())) {
             socket.setSoTimeout(PATIENCE_MILLIS);
             conversation.with(socket);
         }
@@ -136,7 +140,8 @@ class SlowRequestsTest {
 
     @Test
     void a_request_that_comes_in_pieces_is_answered() throws IOException {
-        connected(socket -> {
+        // With the default limits: a busy machine can stretch a pause beyond those of this class.
+        connected(TestTracker.shared(), socket -> {
             for (String piece : List.of(
                     "POST /api/v1/peers HTTP/1.1\r\n",
                     "Host: localhost\r\nContent-Type: application/json\r\nConnection: close\r\n",

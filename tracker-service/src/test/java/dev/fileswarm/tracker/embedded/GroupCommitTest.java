@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.MongoException;
+import com.mongodb.MongoTimeoutException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -145,6 +146,7 @@ class GroupCommitTest {
         try (EmbeddedStore store = EmbeddedStore.open(folder, 0, disk, Long.MAX_VALUE);
                 MongoClient client = MongoClients.create(store.connectionString() + "/?serverSelectionTimeoutMS=500")) {
             MongoCollection<Document> things = client.getDatabase("fileswarm").getCollection("things");
+            await().ignoreException(MongoTimeoutException.class).until(() -> things.countDocuments() == 0); // connected
             things.insertOne(new Document("_id", 1));
             disk.broken = true;
             assertThatThrownBy(() -> things.insertOne(new Document("_id", 2))).isInstanceOf(MongoException.class);

@@ -11,6 +11,7 @@ import dev.fileswarm.tracker.TestTracker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,11 +95,26 @@ class EventsTest {
                     .with("X-Forwarded-For", "203.0.113.9")
                     .post("/api/v1/peers/" + ben.name() + "/heartbeat", Map.of())
                     .is(200);
+            stream.await(
+                    "peer-online",
+                    event -> isAbout(event, ben)
+                            && event.data().at("/addresses/0/host").asString().equals("203.0.113.9"));
         }
-        stream.await(
-                "peer-online",
-                event -> isAbout(event, ben)
-                        && event.data().at("/addresses/0/host").asString().equals("203.0.113.9"));
+    }
+
+    /** One event holds the offers of all owners, those of other tests too. */
+    private static JsonNode awaitOffer(EventClient stream, String list, String field, String value) {
+        EventClient.Event told = stream.await(
+                "offers", event -> findOffer(event, list, field, value).isPresent());
+        return findOffer(told, list, field, value).orElseThrow();
+    }
+
+    private static Optional<JsonNode> findOffer(EventClient.Event event, String list, String field, String value) {
+        return event.data()
+                .path(list)
+                .valueStream()
+                .filter(offer -> offer.path(field).asString("").equals(value))
+                .findFirst();
     }
 
     @Test
@@ -106,21 +122,16 @@ class EventsTest {
         EventClient stream = open(ann);
         String content = TestContents.fresh(9);
         offer(ben, content, "b.txt");
-        EventClient.Event added = stream.await(
-                "offers",
-                event -> event.data().at("/added/0/content").asString("").equals(content));
-        JsonNode offer = added.data().at("/added/0");
+        JsonNode offer = awaitOffer(stream, "added", "content", content);
         assertThat(offer)
                 .isEqualTo(ann.api()
                         .get("/api/v1/offers?owner=" + ben.name())
                         .json()
                         .at("/items/0"));
         ben.api().delete("/api/v1/offers?content=" + content).is(204);
-        EventClient.Event removed = stream.await(
-                "offers",
-                event -> event.data().at("/removed/0/content").asString("").equals(content));
-        assertThat(removed.data().at("/removed/0/name").asString()).isEqualTo("b.txt");
-        assertThat(removed.data().at("/removed/0/owner").asString()).isEqualToIgnoringCase(ben.name());
+        JsonNode removed = awaitOffer(stream, "removed", "content", content);
+        assertThat(removed.path("name").asString()).isEqualTo("b.txt");
+        assertThat(removed.path("owner").asString()).isEqualToIgnoringCase(ben.name());
     }
 
     @Test
@@ -139,7 +150,7 @@ class EventsTest {
                         == 1_000);
         assertThat(stream.all("offers").stream()
                         .filter(event ->
-                                event.data().at("/added/0/owner").asString("").equals(ben.name())))
+                                findOffer(event, "added", "owner", ben.name()).isPresent()))
                 .hasSizeLessThanOrEqualTo(3);
         ben.api().delete("/api/v1/peers/" + ben.name()).is(204);
     }
@@ -219,11 +230,9 @@ class EventsTest {
         ann.signIn(42_000, 0).is(201);
         cids.await("peer-offline", event -> isAbout(event, ann));
         cids.await("peer-online", event -> isAbout(event, ann));
-        EventClient.Event offered = bens.await(
-                "offers",
-                event -> event.data().at("/added/0/content").asString("").equals(content));
-        assertThat(offered.data().at("/added/0/online").asBoolean()).isFalse();
-        assertThat(offered.data().at("/added/0/addresses").size()).isZero();
+        JsonNode offered = awaitOffer(bens, "added", "content", content);
+        assertThat(offered.path("online").asBoolean()).isFalse();
+        assertThat(offered.path("addresses").size()).isZero();
         peer("dan");
         bens.await("peer-online", event -> event.text("name").startsWith("dan"));
         assertThat(timesOnline(bens, ann)).isEqualTo(came);
@@ -312,9 +321,7 @@ class EventsTest {
         clients.add(again);
         again.await("message", event -> "two".equals(event.text("text")));
         again.await("peer-online", event -> isAbout(event, cid));
-        again.await(
-                "offers",
-                event -> event.data().at("/added/0/owner").asString("").equals(cid.name()));
+        awaitOffer(again, "added", "owner", cid.name());
         message(ben, ann, "three");
         again.await("message", event -> "three".equals(event.text("text")));
         // What came just before may come again, under the same id.

@@ -100,7 +100,8 @@ class FeedTest {
                 .is(200);
         anns.await(
                 "offers",
-                event -> event.data().at("/added/0/content").asString("").equals(content));
+                event ->
+                        event.data().path("added").findValuesAsString("content").contains(content));
         cid.api().post("/api/v1/introductions", body("to", ann.name())).is(201);
         anns.await(
                 "introduction",

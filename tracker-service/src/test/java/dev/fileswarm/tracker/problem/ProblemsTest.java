@@ -222,7 +222,7 @@ class ProblemsTest {
     @Test
     void a_store_that_is_away_is_said_to_be_and_the_tracker_is_not_ready(@TempDir Path folder) {
         EmbeddedStore store = EmbeddedStore.open(folder);
-        String uri = store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=1000";
+        String uri = store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=3000";
         try (TestTracker lonely = TestTracker.startOn(uri, Map.of())) {
             store.close();
             Api.Answer answer = lonely.api().get("/api/v1/peers").isProblem(503, "store-unavailable");

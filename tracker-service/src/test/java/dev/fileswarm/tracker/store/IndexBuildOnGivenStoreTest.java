@@ -41,9 +41,9 @@ class IndexBuildOnGivenStoreTest {
         try (Mongod server = new Mongod(folder, "--setParameter=enableTestCommands=1")) {
             server.admin(Document.parse("""
                     {configureFailPoint: "failCommand", mode: "alwaysOn",
-                     data: {failCommands: ["createIndexes"], blockConnection: true, blockTimeMS: 3000}}"""));
+                     data: {failCommands: ["createIndexes"], blockConnection: true, blockTimeMS: 6000}}"""));
 
-            assertIndexIsBuilt("mongodb://" + server.host() + "/?socketTimeoutMS=2000");
+            assertIndexIsBuilt("mongodb://" + server.host() + "/?socketTimeoutMS=5000");
         }
     }
 

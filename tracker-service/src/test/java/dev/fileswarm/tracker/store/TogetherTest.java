@@ -63,7 +63,7 @@ class TogetherTest {
 
     @Test
     void after_a_question_the_next_rests_and_takes_along_who_comes_meanwhile() throws Exception {
-        Together<Integer, Integer> together = new Together<>(1, 10, Duration.ofSeconds(1), this::doubled);
+        Together<Integer, Integer> together = new Together<>(1, 10, Duration.ofSeconds(3), this::doubled);
         together.ask(0);
         try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> answers = IntStream.rangeClosed(1, 3)

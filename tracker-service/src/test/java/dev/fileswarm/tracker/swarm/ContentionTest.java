@@ -313,6 +313,9 @@ class ContentionTest {
                 });
                 // At the tracker that was asked to: the other may remember the name for a moment.
                 other.api().get("/api/v1/peers/ann").isProblem(404, "unknown-peer");
+                Await.until(
+                        "both trackers have released the name",
+                        () -> own.api().get("/api/v1/peers/ann").status() == 404);
                 assertThat(own.api().get("/api/v1/offers").json().path("items").size())
                         .isZero();
                 ann = TestPeer.registered(other.api(), "ann");
