@@ -9029,6 +9029,13 @@ components:
         expiresAt:
           type: string
           format: date-time
+        features:
+          type: array
+          description: The optional parts of the API that this tracker implements.
+            Send a field that belongs to a feature only if the feature is listed.
+            Absent before version 0.3.0.
+          items:
+            type: string
         nonce:
           type: string
           description: A single-use value to sign.
@@ -9161,6 +9168,10 @@ components:
             process replaces them.
           items:
             $ref: "#/components/schemas/PeerAddress"
+        agentVersion:
+          type: string
+          description: The version on the peer's record; empty if there is none. Sign
+            in again to replace it.
         bansVersion:
           type: integer
           format: int64
@@ -9769,6 +9780,10 @@ components:
           description: Absent for anonymous callers; empty while the peer is offline.
           items:
             $ref: "#/components/schemas/PeerAddress"
+        agentVersion:
+          type: string
+          description: "The version reported at the last sign-in. Absent for anonymous\
+            \ callers, and for agents before 0.3.0."
         key:
           type: string
           description: "The raw Ed25519 public key, in base64url; absent for a name\
@@ -9945,6 +9960,13 @@ components:
       description: A key requires a nonce and a signature. A name without a key cannot
         serve files.
       properties:
+        agentVersion:
+          type:
+          - string
+          - "null"
+          description: "The agent's version, for the peer's record. Feature `agent-version`."
+          example: 0.3.0
+          pattern: "^[!-~]{1,64}$"
         joinSecret:
           type:
           - string
@@ -10266,6 +10288,13 @@ components:
       type: object
       additionalProperties: false
       properties:
+        agentVersion:
+          type:
+          - string
+          - "null"
+          description: "The agent's version, for the peer's record. Feature `agent-version`."
+          example: 0.3.0
+          pattern: "^[!-~]{1,64}$"
         name:
           type: string
           example: ann
@@ -10543,6 +10572,13 @@ components:
         clusterKey:
           type: string
           description: "The raw Ed25519 public key that signs credentials, in base64url."
+        features:
+          type: array
+          description: The optional parts of the API that this tracker implements.
+            Send a field that belongs to a feature only if the feature is listed.
+            Absent before version 0.3.0.
+          items:
+            type: string
         leaseSeconds:
           type: integer
           format: int64

@@ -184,7 +184,7 @@ class ArchitectureTest {
             Map.entry("page", Set.of("localapi", "service", "tree.scan", "tree", "store", "model", "time")),
             Map.entry("shell", Set.of()),
             Map.entry("demo", Set.of("tree.scan", "store", "localapi", "service", "model")),
-            Map.entry("cli.process", Set.of("service", "store")),
+            Map.entry("cli.process", Set.of("model", "service", "store")),
             Map.entry("cli.values", Set.of("cli.process", "tree", "service", "model")),
             Map.entry("cli.output", Set.of("cli.values", "cli.process", "service", "model")),
             Map.entry(

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.daemon;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.download.job.JobManager;
 import dev.fileswarm.agent.download.targets.Meetings;
+import dev.fileswarm.agent.model.AgentVersion;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.offer.ContentNames;
 import dev.fileswarm.agent.offer.Holdings;
@@ -270,7 +271,8 @@ public final class Agent implements AgentService, AutoCloseable {
                 pool.uploadedBytes(),
                 ProcessHandle.current().pid(),
                 settings.home().toString(),
-                duplicate.isDetected() ? true : null);
+                duplicate.isDetected() ? true : null,
+                AgentVersion.CURRENT);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.List;
  * @param bansVersion changes when a name is banned or let in again; null from a tracker that does not tell
  * @param credential a fresh one, or null while the last is young
  * @param addresses where this peer is listed; null from a tracker that does not tell
+ * @param agentVersion the version on this peer's record; empty for none, null from a tracker that stores no versions
  */
 public record Lease(
         Instant leaseUntil,
@@ -22,4 +23,5 @@ public record Lease(
         Long bansVersion,
         String credential,
         Instant credentialExpiresAt,
-        List<PeerEndpoint> addresses) {}
+        List<PeerEndpoint> addresses,
+        String agentVersion) {}

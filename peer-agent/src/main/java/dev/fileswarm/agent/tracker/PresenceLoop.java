@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.model.AgentVersion;
 import dev.fileswarm.agent.model.ContentId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -129,6 +130,7 @@ final class PresenceLoop {
         }
         if (isListening && lease.addresses() != null && !lease.addresses().isEmpty() && !hasPort(lease.addresses()))
             state.unlisted(now);
+        if (lease.agentVersion() != null && !lease.agentVersion().equals(AgentVersion.CURRENT)) state.unlisted(now);
         if (lease.credential() != null) listener.freshCredential(lease);
         listener.renewed(lease);
         if (!isSettled) listener.settled();

@@ -72,7 +72,7 @@ final class PresenceState {
         repairNanos = nowNanos + REPAIR_DELAY_NANOS;
     }
 
-    /** The tracker has lost this peer's port, as after a sign-in by a command in a copy of the home. */
+    /** The tracker lacks this agent's port or version, as after its upgrade or a sign-in from a copy of the home. */
     void unlisted(long nowNanos) {
         if (repairNanos == Long.MAX_VALUE) displaced(nowNanos);
     }

@@ -1,3 +1,3 @@
 package dev.fileswarm.agent.tracker;
 
-record SignInBody(String name, String nonce, String signature, int tcpPort, int udpPort) {}
+record SignInBody(String name, String nonce, String signature, int tcpPort, int udpPort, String agentVersion) {}

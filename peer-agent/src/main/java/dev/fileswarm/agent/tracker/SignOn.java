@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.model.AgentVersion;
 import dev.fileswarm.agent.model.PeerName;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -34,7 +35,7 @@ public final class SignOn {
 
     @FunctionalInterface
     private interface Answering {
-        Session answer(Challenge challenge) throws TrackerException;
+        Session answer(Challenge challenge, String agentVersion) throws TrackerException;
     }
 
     /**
@@ -46,14 +47,15 @@ public final class SignOn {
         return answering(
                 Purpose.REGISTER,
                 name,
-                challenge -> tracker.register(new RegisterBody(
+                (challenge, agentVersion) -> tracker.register(new RegisterBody(
                         name.value(),
                         signer.key().toString(),
                         challenge.nonce(),
                         signature(Purpose.REGISTER, name, challenge, ports),
                         ports.tcpPort(),
                         ports.udpPort(),
-                        joinSecret)));
+                        joinSecret,
+                        agentVersion)));
     }
 
     /** Signs in under a name that was registered with this key. */
@@ -61,20 +63,26 @@ public final class SignOn {
         return answering(
                 Purpose.SIGN_IN,
                 name,
-                challenge -> tracker.signIn(new SignInBody(
+                (challenge, agentVersion) -> tracker.signIn(new SignInBody(
                         name.value(),
                         challenge.nonce(),
                         signature(Purpose.SIGN_IN, name, challenge, ports),
                         ports.tcpPort(),
-                        ports.udpPort())));
+                        ports.udpPort(),
+                        agentVersion)));
     }
 
     private Session answering(Purpose purpose, PeerName name, Answering answering) throws TrackerException {
+        boolean mayReportVersion = true;
         for (int challenges = 1; ; challenges++) {
             try {
-                return answering.answer(requireKnown(tracker.challenge(purpose, name)));
+                Challenge challenge = requireKnown(tracker.challenge(purpose, name));
+                boolean reports = mayReportVersion && TrackerFeature.AGENT_VERSION.isIn(challenge.features());
+                return answering.answer(challenge, reports ? AgentVersion.CURRENT : null);
             } catch (TrackerProblemException e) {
-                if (challenges == MAX_CHALLENGES || !ANOTHER_CHALLENGE_HELPS.contains(e.code())) throw e;
+                // During an upgrade, the challenge and its answer may reach trackers of different releases.
+                if (mayReportVersion && e.is(ProblemCode.UNKNOWN_FIELD)) mayReportVersion = false;
+                else if (challenges >= MAX_CHALLENGES || !ANOTHER_CHALLENGE_HELPS.contains(e.code())) throw e;
             }
         }
     }

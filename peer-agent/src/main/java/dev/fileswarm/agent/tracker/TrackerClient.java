@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -131,6 +132,28 @@ public final class TrackerClient implements AutoCloseable {
         TrackerInfo info = get(new Query("/tracker"), INFO);
         if (info.serverTime() != null) clock.synchronize(info.serverTime());
         return info;
+    }
+
+    /**
+     * Whether the tracker that answers now lists the feature. Each call asks, because a tracker can be upgraded or downgraded at any
+     * time. The next request may still reach another tracker, and fail with {@link ProblemCode#UNKNOWN_FIELD}.
+     */
+    public boolean supports(TrackerFeature feature) throws TrackerException {
+        return feature.isIn(info().features());
+    }
+
+    /**
+     * The URLs of this client's trackers that do not list the feature. Use it for an option that every tracker of a store must enforce.
+     * Trackers that are down are skipped, but one must answer.
+     */
+    public List<String> trackersWithout(TrackerFeature feature) throws TrackerException {
+        Query query = new Query("/tracker");
+        List<String> urls = new ArrayList<>();
+        for (TrackerHttp.Answer answer : http.getFromEach(query.toString())) {
+            TrackerInfo info = Answers.read(Answers.requireOk(answer), INFO);
+            if (!feature.isIn(info.features())) urls.add(answer.from().url());
+        }
+        return urls;
     }
 
     Challenge challenge(Purpose purpose, PeerName name) throws TrackerException {

@@ -141,6 +141,20 @@ final class TrackerHttp implements AutoCloseable {
         throw unreachable(asked, failures, last);
     }
 
+    /** Sends an anonymous GET to each address once, and returns the answers. If none is available, it retries as {@link #send} does. */
+    List<Answer> getFromEach(String path) throws TrackerException {
+        List<Answer> answers = new ArrayList<>();
+        for (TrackerAddress address : addresses) {
+            try {
+                Answer answer = once(address, "GET", path, null, null, false);
+                if (!answer.isUnavailable()) answers.add(answer);
+            } catch (IOException e) {
+                // This tracker is down or untrusted. If all are, send reports why.
+            }
+        }
+        return answers.isEmpty() ? List.of(send("GET", path, null, null)) : answers;
+    }
+
     @Override
     public void close() {
         closed = true;

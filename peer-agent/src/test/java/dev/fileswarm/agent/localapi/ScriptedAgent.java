@@ -47,7 +47,7 @@ public final class ScriptedAgent implements AgentService {
 
     @Override
     public AgentStatus status() {
-        return new AgentStatus("anna", "http://tracker", "T", "connected", 1, 2, 2, 3, 4, 5, 6, "/home", true);
+        return new AgentStatus("anna", "http://tracker", "T", "connected", 1, 2, 2, 3, 4, 5, 6, "/home", true, "0.3.0");
     }
 
     @Override

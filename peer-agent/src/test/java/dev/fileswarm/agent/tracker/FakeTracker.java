@@ -39,6 +39,9 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     /** How far its clock is ahead. */
     public volatile Duration clockAhead = Duration.ZERO;
 
+    /** What it lists; empty for a tracker before 0.3.0, which has no such list. */
+    public volatile Set<TrackerFeature> features = Set.of(TrackerFeature.values());
+
     public final FakePeople people = new FakePeople(this::peer);
     public final FakeArtifacts artifacts = new FakeArtifacts(this::peer, this::completeCopies);
     public final FakeAssignments assignments = new FakeAssignments(artifacts, people);
@@ -65,6 +68,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         public int udpPort;
         public String host = "127.0.0.1";
         public List<String> extraAddresses = List.of();
+        public String agentVersion = "";
         public long epoch;
         public long sequence;
         public final Map<String, ChunkSet> holdings = new TreeMap<>();
@@ -298,7 +302,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     }
 
     private Object info() {
-        return Map.of(
+        return withFeatures(Map.of(
                 "trackerId",
                 trackerId,
                 "version",
@@ -312,16 +316,28 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
                 "clusterKey",
                 cluster.key().toString(),
                 "somethingNew",
-                List.of(1));
+                List.of(1)));
+    }
+
+    private Object withFeatures(Map<String, Object> fields) {
+        Map<String, Object> all = new LinkedHashMap<>(fields);
+        if (!features.isEmpty())
+            all.put(
+                    "features",
+                    features.stream().map(TrackerFeature::listedName).toList());
+        return all;
     }
 
     private Object challenge(Map<String, Object> body) {
         String nonce = "nonce-" + ++counter;
         nonces.put(nonce, body.get("purpose") + " " + body.get("name"));
-        return Map.of(
-                "nonce", nonce,
-                "trackerId", trackerId,
-                "expiresAt", Instant.now().plusSeconds(60).toString());
+        return withFeatures(Map.of(
+                "nonce",
+                nonce,
+                "trackerId",
+                trackerId,
+                "expiresAt",
+                Instant.now().plusSeconds(60).toString()));
     }
 
     private Object register(Map<String, Object> body) {
@@ -344,6 +360,9 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
 
     private void prove(String purpose, Map<String, Object> body, String key) {
         String name = (String) body.get("name");
+        if (body.containsKey("agentVersion") && !features.contains(TrackerFeature.AGENT_VERSION)) {
+            throw new Refusal(400, "unknown-field");
+        }
         if (banned.contains(name)) throw new Refusal(403, "banned");
         if (!(purpose + " " + name).equals(nonces.remove((String) body.get("nonce")))) {
             throw new Refusal(400, "challenge-used");
@@ -365,6 +384,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     private Object session(FakePeer peer, Map<String, Object> body) {
         Object replaced = peer.online ? addresses(peer) : List.of();
         peer.extraAddresses = List.of();
+        peer.agentVersion = (String) body.getOrDefault("agentVersion", "");
         peer.online = true;
         peer.tcpPort = (Integer) body.get("tcpPort");
         peer.udpPort = (Integer) body.get("udpPort");
@@ -481,7 +501,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
 
     private Object lease(FakePeer peer) {
         peer.online = true;
-        return Map.of(
+        Map<String, Object> lease = new LinkedHashMap<>(Map.of(
                 "leaseUntil",
                 Instant.now().plus(clockAhead).plusSeconds(30).toString(),
                 "addresses",
@@ -493,7 +513,9 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
                 "waitingMessages",
                 people.waiting(peer.name),
                 "tableVersion",
-                counter);
+                counter));
+        if (features.contains(TrackerFeature.AGENT_VERSION)) lease.put("agentVersion", peer.agentVersion);
+        return lease;
     }
 
     private Object peerPage(RecordedRequest request) {

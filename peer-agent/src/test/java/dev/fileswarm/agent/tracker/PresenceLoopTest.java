@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.model.AgentVersion;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
@@ -57,6 +58,7 @@ class PresenceLoopTest {
         private long epoch;
         private long sequence;
         private int tcpPort;
+        private String storedVersion;
 
         private List<PeerEndpoint> listing() {
             return List.of(new PeerEndpoint("192.0.2.1", tcpPort, 0));
@@ -69,6 +71,7 @@ class PresenceLoopTest {
             if (refusal != null) throw refusal;
             isTokenGood = !endsEveryToken;
             tcpPort = 4_000;
+            if (storedVersion != null) storedVersion = AgentVersion.CURRENT;
             PeerInfo peer = new PeerInfo(new PeerName("alice"), null, true, null, null, listing());
             return new Session(peer.name(), "token", Instant.EPOCH, null, null, peer, null);
         }
@@ -99,7 +102,7 @@ class PresenceLoopTest {
         private Lease lease() throws TrackerException {
             if (down != null) throw down;
             if (!isTokenGood) throw problem(401, "token-expired");
-            return new Lease(Instant.EPOCH, epoch, sequence, 0, 0, null, null, null, listing());
+            return new Lease(Instant.EPOCH, epoch, sequence, 0, 0, null, null, null, listing(), storedVersion);
         }
     }
 
@@ -338,6 +341,18 @@ class PresenceLoopTest {
         tracker.tcpPort = 0;
         run(30);
         assertThat(tracker.tcpPort).isEqualTo(4_000);
+    }
+
+    @Test
+    void an_upgraded_tracker_learns_the_version_by_one_new_sign_in() {
+        run(120);
+        assertThat(tracker.signIns).hasSize(1);
+
+        tracker.storedVersion = "";
+        run(120);
+
+        assertThat(tracker.storedVersion).isEqualTo(AgentVersion.CURRENT);
+        assertThat(tracker.signIns).hasSize(2);
     }
 
     @Test

@@ -75,7 +75,7 @@ class Accounts {
             throw new ProblemException(
                     ErrorCode.NO_KEY, "'" + name + "' was registered without a key and cannot sign in. Use its token.");
         prove(Purpose.SIGN_IN, name, peer.key(), request.nonce(), request.signature(), request.tcp(), request.udp());
-        return sessions.open(peer, host, request.tcp(), request.udp());
+        return sessions.open(peer, host, request.tcp(), request.udp(), request.agentVersion());
     }
 
     private void count(PeerName name, CallerHost host) {
@@ -89,7 +89,7 @@ class Accounts {
         Optional<PeerDocument> taken = insert(name, null);
         if (taken.isPresent() && !(caller.is(name) && taken.get().key() == null)) throw taken(name);
         PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
-        return new Registered(taken.isEmpty(), sessions.open(peer, host, 0, 0));
+        return new Registered(taken.isEmpty(), sessions.open(peer, host, 0, 0, request.agentVersion()));
     }
 
     private Registered registerKey(RegisterRequest request, PeerName name, CallerHost host) {
@@ -100,7 +100,8 @@ class Accounts {
         Optional<PeerDocument> taken = insert(name, key);
         if (taken.isPresent() && !Arrays.equals(taken.get().key(), key)) throw taken(name);
         PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
-        return new Registered(taken.isEmpty(), sessions.open(peer, host, request.tcp(), request.udp()));
+        return new Registered(
+                taken.isEmpty(), sessions.open(peer, host, request.tcp(), request.udp(), request.agentVersion()));
     }
 
     /** Empty when the name was free; else who has it. */
@@ -117,6 +118,7 @@ class Accounts {
                     false,
                     0,
                     0,
+                    null,
                     null,
                     null,
                     null,

@@ -4,12 +4,14 @@ import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
+import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -42,7 +44,10 @@ class ChallengeController {
             String trackerId,
 
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
-            Instant expiresAt) {}
+            Instant expiresAt,
+
+            @ArraySchema(arraySchema = @Schema(description = Features.DESCRIPTION))
+            List<String> features) {}
 
     @Operation(
             operationId = "createChallenge",
@@ -56,6 +61,6 @@ class ChallengeController {
     @ResponseStatus(HttpStatus.CREATED)
     ChallengeView challenge(@Valid @RequestBody ChallengeRequest request) {
         Challenges.Challenge challenge = challenges.issue(request.purpose(), PeerName.of(request.name()));
-        return new ChallengeView(challenge.nonce(), cluster.trackerId(), challenge.expiresAt());
+        return new ChallengeView(challenge.nonce(), cluster.trackerId(), challenge.expiresAt(), Features.NAMES);
     }
 }

@@ -40,4 +40,7 @@ public record HeartbeatAnswer(
         @Schema(
                 description =
                         "The addresses at which the peer is listed. A sign-in from another process replaces them.")
-        List<PeerAddress> addresses) {}
+        List<PeerAddress> addresses,
+
+        @Schema(description = "The version on the peer's record; empty if there is none. Sign in again to replace it.")
+        String agentVersion) {}

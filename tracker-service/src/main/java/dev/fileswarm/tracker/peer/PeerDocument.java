@@ -23,6 +23,7 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param credentialUntil when the newest credential expires
  * @param leavingSince set while a deregistration is under way
  * @param extraAddresses further IP addresses at which the tracker found its key; null for none
+ * @param agentVersion as reported at the last sign-in; null if none was reported
  */
 @Document("peers")
 record PeerDocument(
@@ -44,7 +45,8 @@ record PeerDocument(
 
         Instant credentialUntil,
         Instant leavingSince,
-        List<String> extraAddresses) {
+        List<String> extraAddresses,
+        String agentVersion) {
     static final String ANNOUNCED_EPOCH = "announcedEpoch";
     static final String ANNOUNCED_SEQUENCE = "announcedSequence";
 
@@ -68,7 +70,8 @@ record PeerDocument(
                 hasLease(now),
                 registeredAt,
                 lastSeenAt,
-                hasLease(now) ? addresses() : List.of());
+                hasLease(now) ? addresses() : List.of(),
+                agentVersion);
     }
 
     /** The same, up to where it has announced at least; null where that is not known. */
@@ -91,7 +94,8 @@ record PeerDocument(
                 newest.sequence(),
                 credentialUntil,
                 leavingSince,
-                extraAddresses);
+                extraAddresses,
+                agentVersion);
     }
 
     private List<PeerAddress> addresses() {

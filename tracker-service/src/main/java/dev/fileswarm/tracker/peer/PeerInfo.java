@@ -9,6 +9,7 @@ import java.util.List;
  *
  * @param key the raw Ed25519 key in base64url; null for a name without one, which is never a source
  * @param addresses none while it is offline
+ * @param agentVersion null if the peer reported none
  */
 public record PeerInfo(
         PeerName name,
@@ -16,16 +17,17 @@ public record PeerInfo(
         boolean online,
         Instant registeredAt,
         Instant lastSeenAt,
-        List<PeerAddress> addresses) {
+        List<PeerAddress> addresses,
+        String agentVersion) {
     /** As it looks to somebody who must not know whether it was here after that. */
     PeerInfo asOfflineSince(Instant since) {
         Instant lastSeen = lastSeenAt.isAfter(since) ? since : lastSeenAt;
-        return new PeerInfo(name, key, false, registeredAt, lastSeen, List.of());
+        return new PeerInfo(name, key, false, registeredAt, lastSeen, List.of(), agentVersion);
     }
 
     /** As it was when it came, where it may have gone since. */
     public PeerInfo asOnline() {
-        return new PeerInfo(name, key, true, registeredAt, lastSeenAt, addresses);
+        return new PeerInfo(name, key, true, registeredAt, lastSeenAt, addresses, agentVersion);
     }
 
     public boolean hasKey() {

@@ -118,7 +118,14 @@ class PeerStore implements StoreIndexes {
     }
 
     /** Only while the name still has that key: it may have been removed and taken by somebody else meanwhile. */
-    boolean signIn(PeerDocument peer, CallerHost host, int tcpPort, int udpPort, Instant now, Instant leaseUntil) {
+    boolean signIn(
+            PeerDocument peer,
+            CallerHost host,
+            int tcpPort,
+            int udpPort,
+            String agentVersion,
+            Instant now,
+            Instant leaseUntil) {
         Update update = new Update()
                 .set("lastSeenAt", now)
                 .set("leaseUntil", leaseUntil)
@@ -128,6 +135,8 @@ class PeerStore implements StoreIndexes {
                 .unset("extraAddresses")
                 .unset(host.otherField())
                 .set(host.field(), host.text());
+        if (agentVersion == null) update.unset("agentVersion");
+        else update.set("agentVersion", agentVersion);
         Criteria key = where("key");
         Criteria sameKey = peer.key() == null ? key.exists(false) : key.is(peer.key());
         return changes(peer.peerName(), present(peer.peerName()).addCriteria(sameKey), update);

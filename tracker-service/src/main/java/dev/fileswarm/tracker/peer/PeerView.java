@@ -19,7 +19,12 @@ public record PeerView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) Instant lastSeenAt,
 
         @Schema(description = "Absent for anonymous callers; empty while the peer is offline.")
-        List<PeerAddress> addresses) {
+        List<PeerAddress> addresses,
+
+        @Schema(
+                description =
+                        "The version reported at the last sign-in. Absent for anonymous callers, and for agents before 0.3.0.")
+        String agentVersion) {
     public static PeerView of(PeerInfo peer, boolean withAddresses) {
         return new PeerView(
                 peer.name().text(),
@@ -27,6 +32,7 @@ public record PeerView(
                 peer.online(),
                 peer.registeredAt(),
                 peer.lastSeenAt(),
-                withAddresses ? peer.addresses() : null);
+                withAddresses ? peer.addresses() : null,
+                withAddresses ? peer.agentVersion() : null);
     }
 }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -201,7 +202,8 @@ public class Peers {
                 bans.current(),
                 fresh == null ? null : fresh.text(),
                 fresh == null ? null : fresh.expiresAt(),
-                info.addresses());
+                info.addresses(),
+                Objects.requireNonNullElse(peer.agentVersion(), ""));
     }
 
     private Credentials.Credential freshCredential(PeerDocument peer) {

@@ -49,10 +49,10 @@ class Presence {
         return before.online() && !before.hasLease(now) && after.hasLease(now);
     }
 
-    void begin(PeerDocument peer, CallerHost host, int tcpPort, int udpPort) {
+    void begin(PeerDocument peer, CallerHost host, int tcpPort, int udpPort, String agentVersion) {
         Instant now = clock.instant();
         PeerName name = peer.peerName();
-        if (!peers.signIn(peer, host, tcpPort, udpPort, now, now.plus(LEASE))) throw unknown(name);
+        if (!peers.signIn(peer, host, tcpPort, udpPort, agentVersion, now, now.plus(LEASE))) throw unknown(name);
         tellOnline(name);
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.peer;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 
 @Schema(description = "A key requires a nonce and a signature. A name without a key cannot serve files.")
@@ -29,7 +30,11 @@ record RegisterRequest(
         Integer udpPort,
 
         @Size(max = 128) @Schema(description = "The secret at the end of a closed tracker's join link.")
-        String joinSecret) {
+        String joinSecret,
+
+        @Pattern(regexp = "[!-~]{1,64}", message = "must be 1 to 64 printable ASCII characters without spaces")
+        @Schema(description = "The agent's version, for the peer's record. Feature `agent-version`.", example = "0.3.0")
+        String agentVersion) {
     int tcp() {
         return tcpPort == null ? 0 : tcpPort;
     }

@@ -23,13 +23,13 @@ class Sessions {
         this.clock = clock;
     }
 
-    SessionView open(PeerDocument peer, CallerHost host, int tcpPort, int udpPort) {
+    SessionView open(PeerDocument peer, CallerHost host, int tcpPort, int udpPort, String agentVersion) {
         PeerName name = peer.peerName();
         boolean keyless = peer.key() == null;
         Tokens.Token token = tokens.issue(name, keyless);
         try {
             bans.refuse(name, peer.key());
-            presence.begin(peer, host, tcpPort, udpPort);
+            presence.begin(peer, host, tcpPort, udpPort, agentVersion);
         } catch (RuntimeException refused) {
             // Banned or removed meanwhile: a token left over would speak for whoever gets the name next.
             tokens.end(name, token.text());

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.peer;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 
 record SignInRequest(
@@ -21,7 +22,11 @@ record SignInRequest(
         Integer tcpPort,
 
         @PeerPort @Schema(description = "1024 to 65535; 0 or absent for none.")
-        Integer udpPort) {
+        Integer udpPort,
+
+        @Pattern(regexp = "[!-~]{1,64}", message = "must be 1 to 64 printable ASCII characters without spaces")
+        @Schema(description = "The agent's version, for the peer's record. Feature `agent-version`.", example = "0.3.0")
+        String agentVersion) {
     int tcp() {
         return tcpPort == null ? 0 : tcpPort;
     }

@@ -1,11 +1,13 @@
 package dev.fileswarm.tracker.peer;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -61,7 +63,10 @@ class TrackerController {
             @Schema(
                     description = "The raw Ed25519 public key that signs credentials, in base64url.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
-            String clusterKey) {}
+            String clusterKey,
+
+            @ArraySchema(arraySchema = @Schema(description = Features.DESCRIPTION))
+            List<String> features) {}
 
     @Operation(
             operationId = "getTracker",
@@ -77,6 +82,7 @@ class TrackerController {
                 access.open(),
                 clock.instant(),
                 Presence.LEASE.toSeconds(),
-                cluster.publicKey());
+                cluster.publicKey(),
+                Features.NAMES);
     }
 }

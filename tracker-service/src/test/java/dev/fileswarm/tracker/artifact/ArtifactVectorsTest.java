@@ -45,7 +45,7 @@ class ArtifactVectorsTest {
                 PeerName.of(request.remove("owner").asString()),
                 request.remove("name").asString());
         PeerInfo owner = new PeerInfo(
-                id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of());
+                id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of(), null);
         VersionDocument version = Api.JSON
                 .treeToValue(request.set("tag", tag), PublishRequest.class)
                 .toDocument(id, "member");
@@ -72,7 +72,7 @@ class ArtifactVectorsTest {
                 PeerName.of(request.remove("owner").asString()),
                 request.remove("name").asString());
         PeerInfo owner = new PeerInfo(
-                id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of());
+                id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of(), null);
         WritersDocument list =
                 Api.JSON.treeToValue(request, WritersRequest.class).toDocument(id, "member");
 

@@ -17,7 +17,7 @@ class EventStreamTest {
     private static final List<Outgoing> SOME = List.of(new Outgoing.Mail("m", "c"));
 
     private final EventStream stream = new EventStream(
-            new PeerInfo(PeerName.of("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of()),
+            new PeerInfo(PeerName.of("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of(), null),
             new CallerSession("s"),
             Set.of(Topic.MESSAGES),
             Watchlist.EMPTY,

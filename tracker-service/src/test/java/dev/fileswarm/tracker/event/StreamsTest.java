@@ -24,7 +24,7 @@ class StreamsTest {
     void a_full_tracker_takes_whoever_comes_back_for_a_stream_that_it_still_has() {
         streams.refuseTooMany(OWN);
         streams.add(new EventStream(
-                new PeerInfo(PeerName.of("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of()),
+                new PeerInfo(PeerName.of("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of(), null),
                 OWN,
                 Set.of(),
                 Watchlist.EMPTY,

@@ -307,6 +307,7 @@ class PeerTimesTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -73,6 +73,7 @@ class RenewalsOnGivenStoreTest {
                 peer.sequence(),
                 peer.credentialUntil(),
                 peer.leavingSince(),
-                peer.extraAddresses());
+                peer.extraAddresses(),
+                null);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
+import dev.fileswarm.agent.model.AgentVersion;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +29,6 @@ public interface Program {
 
     /** The version in the jar's manifest. */
     static String version() {
-        String version = Program.class.getPackage().getImplementationVersion();
-        return version == null ? "(development)" : version;
+        return AgentVersion.CURRENT;
     }
 }

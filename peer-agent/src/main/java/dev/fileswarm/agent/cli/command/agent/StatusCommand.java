@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.AgentStatus;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine;
 
@@ -37,6 +38,7 @@ public final class StatusCommand extends Command {
         output().line(Count.of(status.shares(), "file") + " shared, " + Count.of(status.downloads(), "download")
                 + " running, "
                 + Sizes.of(status.uploadedBytes()) + output().wording(" uploaded", " given to others"));
+        output().line("agent version " + Objects.requireNonNullElse(status.version(), "before 0.3.0"));
         if (Boolean.TRUE.equals(status.duplicateIdentity())) output().warn(DuplicateIdentity.warning(status.name()));
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);

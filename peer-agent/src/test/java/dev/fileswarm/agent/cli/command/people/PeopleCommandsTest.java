@@ -125,7 +125,8 @@ class PeopleCommandsTest {
     void status_and_doctor_name_both_ports() {
         assertThat(anna.run("status").out())
                 .containsPattern("reachable on TCP port \\d+ and UDP port \\d+, \\d+ links?\n")
-                .contains("0 files shared, 0 downloads running, ");
+                .contains("0 files shared, 0 downloads running, ")
+                .endsWith("agent version (development)\n");
         assertThat(anna.run("status", "--json").out()).containsPattern("\"tcpPort\":\\d+,\"udpPort\":\\d+,");
         assertThat(anna.run("doctor").out()).containsPattern("the agent listens on TCP port \\d+ and UDP port \\d+");
     }

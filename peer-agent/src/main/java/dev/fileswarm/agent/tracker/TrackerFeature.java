@@ -1,0 +1,28 @@
+package dev.fileswarm.agent.tracker;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** An optional part of the tracker's REST API. A tracker that does not list a feature rejects its fields and routes. */
+@NullMarked
+public enum TrackerFeature {
+    /** Registering and signing in take the agent's version. */
+    AGENT_VERSION("agent-version");
+
+    private final String listedName;
+
+    TrackerFeature(String listedName) {
+        this.listedName = listedName;
+    }
+
+    /** The name in the tracker's list. */
+    String listedName() {
+        return listedName;
+    }
+
+    /** @param features null from a tracker before 0.3.0 */
+    boolean isIn(@Nullable List<String> features) {
+        return features != null && features.contains(listedName);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.fileswarm.agent.tracker;
+
+import static dev.fileswarm.agent.tracker.TrackerFeature.AGENT_VERSION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fileswarm.agent.model.AgentVersion;
+import dev.fileswarm.agent.model.PeerName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class TrackerFeatureTest {
+    private static final PeerName ANNA = new PeerName("anna");
+    private static final CallPolicy ONE_TRY =
+            new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(30), Duration.ofSeconds(30));
+
+    @AutoClose
+    private final FakeTracker first = FakeTracker.start();
+
+    @AutoClose
+    private final FakeTracker second = FakeTracker.start();
+
+    @AutoClose
+    private final TrackerClient client = new TrackerClient(
+            List.of(TrackerAddress.parse(first.url()), TrackerAddress.parse(second.url())),
+            ONE_TRY,
+            RetryListener.NONE);
+
+    private final SignOn signOn = new SignOn(client, TestSigner.fresh(), null);
+
+    TrackerFeatureTest() throws IOException {}
+
+    @Test
+    void support_follows_a_downgrade_and_a_failover() throws TrackerException {
+        assertThat(client.supports(AGENT_VERSION)).isTrue();
+        first.features = Set.of();
+        assertThat(client.supports(AGENT_VERSION)).isFalse();
+        first.away(true);
+        assertThat(client.supports(AGENT_VERSION)).isTrue();
+    }
+
+    @Test
+    void every_tracker_that_is_up_is_checked_and_one_must_be() throws TrackerException {
+        assertThat(client.trackersWithout(AGENT_VERSION)).isEmpty();
+        second.features = Set.of();
+        assertThat(client.trackersWithout(AGENT_VERSION)).containsExactly(second.url());
+        second.away(true);
+        assertThat(client.trackersWithout(AGENT_VERSION)).isEmpty();
+        first.away(true);
+        assertThatThrownBy(() -> client.trackersWithout(AGENT_VERSION)).isInstanceOf(TrackerProblemException.class);
+    }
+
+    @Test
+    void the_version_is_reported_only_to_a_tracker_that_lists_the_feature() throws TrackerException {
+        first.features = Set.of();
+        signOn.register(ANNA, SignOn.ListenPorts.NONE, null);
+        assertThat(first.requests()).containsExactly("POST /api/v1/challenges", "POST /api/v1/peers");
+        assertThat(first.peer("anna").agentVersion).isEmpty();
+
+        first.features = Set.of(AGENT_VERSION);
+        signOn.signIn(ANNA, SignOn.ListenPorts.NONE);
+        assertThat(first.peer("anna").agentVersion).isEqualTo(AgentVersion.CURRENT);
+    }
+
+    @Test
+    void signing_on_works_through_a_balancer_with_trackers_of_two_releases() throws TrackerException {
+        first.intercept(request -> {
+            boolean isChallenge = request.getUrl().encodedPath().endsWith("/challenges");
+            first.features = isChallenge ? Set.of(AGENT_VERSION) : Set.of();
+            return null;
+        });
+
+        assertThat(signOn.register(ANNA, SignOn.ListenPorts.NONE, null).name()).isEqualTo(ANNA);
+    }
+}
