@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs the Fileswarm agent from a tracker and joins that tracker. See docs/fleet.md.
+# Installs the Fileswarm agent from a tracker and joins that tracker. See docs/guides/fleet.md.
 #
 # Every tracker serves this file unchanged: the address, key and secret all come from FILESWARM_JOIN_LINK.
 # Nothing happens before the last line, so a truncated download does no harm.
@@ -98,7 +98,7 @@ parse_link() {
 }
 
 check_platform() {
-    without_runtime="install Java 25 and the noarch archive (docs/install.md)"
+    without_runtime="install Java 25 and the noarch archive (docs/reference/installation.md)"
     [ "$(uname -s)" = Linux ] || fail "the tracker's archives are for Linux, and this is $(uname -s)" "$without_runtime"
     getconf GNU_LIBC_VERSION >/dev/null 2>&1 ||
         fail "the bundled Java runtime needs glibc, and this system has another C library, such as musl" "$without_runtime"
@@ -245,7 +245,7 @@ print_next_step() {
         *:"$prefix/bin":*) called=fileswarm ;;
         *) called=$launcher && say "note: $prefix/bin is not on your PATH" ;;
     esac
-    say "done. See what is shared: $called${system:+ --system} list"
+    say "done. Keep a folder up to date: $called${system:+ --system} subscribe OWNER/NAME --into DIR"
 }
 
 main() {

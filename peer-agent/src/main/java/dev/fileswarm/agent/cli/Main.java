@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 /** The command line's entry. */
 @CommandLine.Command(
         name = "fileswarm",
-        description = "Share files and folders directly between the machines in your network.",
+        description = "Get files and folders from a few machines to many in your network.",
         exitCodeList = {
             "0:success",
             "1:failure",
@@ -155,7 +155,7 @@ public final class Main extends GlobalOptions implements Runnable {
             return;
         }
         if (surroundings.errIsTerminal() && !json && !quiet) {
-            surroundings.err().println(Overview.brief(spec, Screen.ofErr(surroundings)));
+            surroundings.err().println(new Overview(spec, Screen.ofErr(surroundings)).brief());
         }
         throw CommandFailure.usage("no command given", surroundings.errIsTerminal() ? null : "fileswarm help");
     }

@@ -27,25 +27,32 @@ class HelpTest {
     }
 
     @Test
-    void the_overview_names_every_command_on_one_screen_and_opens_with_three() {
+    void the_overview_fits_one_screen_and_leads_with_the_four_main_commands() {
         String help = fileswarm.onTerminal(80).run("help").out();
 
         assertThat(help.lines()).hasSizeLessThan(23).allMatch(line -> line.length() <= 80);
         assertThat(help)
                 .containsSubsequence(
                         "fileswarm join",
-                        "fileswarm offer",
+                        "fileswarm push",
+                        "fileswarm subscribe",
                         "fileswarm get",
-                        "Get started",
-                        "Share",
-                        "Download",
-                        "People",
-                        "Operate");
-        assertThat(help.split("[\\s,]+"))
-                .containsAll(
-                        commands().stream().map(CommandLine::getCommandName).toList());
+                        "Topics:",
+                        "rollouts",
+                        "fileswarm help --all")
+                .doesNotContain("search-chunk");
         assertThat(fileswarm.run("--help").out()).isEqualTo(help);
         assertThat(fileswarm.run().err()).contains(help, "no command given");
+    }
+
+    @Test
+    void a_topic_lists_its_own_commands() {
+        assertThat(fileswarm.run("help", "rollouts").out())
+                .containsSubsequence("\n  subscribe  ", "\n  rollback  ")
+                .doesNotContain("\n  offer  ");
+        assertThat(fileswarm.run("help", "rollouts", "--json").out())
+                .contains("\"name\":\"rollback\"")
+                .doesNotContain("\"name\":\"offer\"");
     }
 
     @Test

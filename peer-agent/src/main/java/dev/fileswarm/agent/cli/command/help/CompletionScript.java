@@ -31,7 +31,7 @@ final class CompletionScript {
                     return
                 fi
                 if [ "$command" = help ]; then
-                    COMPREPLY=($(compgen -W "@COMMANDS@" -- "$cur"))
+                    COMPREPLY=($(compgen -W "@COMMANDS@ @TOPICS@" -- "$cur"))
                     return
                 fi
                 if [[ $cur == -* ]]; then
@@ -79,6 +79,7 @@ final class CompletionScript {
                 fi
                 if [[ -z $command || $command == help ]]; then
                     _describe command commands
+                    [[ -z $command ]] || compadd -- @TOPICS@
                     return
                 fi
                 if [[ $PREFIX == -* ]]; then
@@ -116,6 +117,7 @@ final class CompletionScript {
     /** @param choose how this shell is told of words to choose from */
     private static String fill(String template, CompletionWords words, UnaryOperator<String> choose) {
         return template.replace("@COMMANDS@", String.join(" ", words.commands()))
+                .replace("@TOPICS@", String.join(" ", words.topics()))
                 .replace("@DESCRIBED@", described(words))
                 .replace("@GLOBALS@", String.join(" ", words.globalOptions()))
                 .replace("@FOLDER_OPTIONS@", String.join("|", words.folderOptions()))

@@ -28,6 +28,10 @@ final class CompletionWords {
         return commands.keySet();
     }
 
+    Collection<String> topics() {
+        return Stream.of(HelpTopic.values()).map(HelpTopic::word).sorted().toList();
+    }
+
     String about(String command) {
         return String.join(" ", commands.get(command).usageMessage().description());
     }

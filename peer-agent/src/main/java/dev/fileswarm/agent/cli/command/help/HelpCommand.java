@@ -4,6 +4,8 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.UnknownCommand;
 import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import java.io.PrintStream;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -13,14 +15,14 @@ import picocli.CommandLine.Spec;
 @CommandLine.Command(
         name = "help",
         description = "List the commands, or describe one",
-        footer = {"", "Examples:", "  fileswarm help --all", "  fileswarm help list"})
+        footer = {"", "Examples:", "  fileswarm help --all", "  fileswarm help rollouts", "  fileswarm help list"})
 public final class HelpCommand extends Command {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "COMMAND", description = "Command to describe.")
-    String command;
+    @Parameters(index = "0", arity = "0..1", paramLabel = "COMMAND", description = "Command or topic to describe.")
+    String name;
 
     @Option(
             names = {"-a", "--all"},
-            description = "Include summaries, global options and exit statuses.")
+            description = "List all commands, the global options and the exit statuses. This is the default in a pipe.")
     boolean all;
 
     @Spec
@@ -28,15 +30,20 @@ public final class HelpCommand extends Command {
 
     @Override
     protected ExitStatus run() {
-        CommandLine shown = spec.commandLine().getParent();
-        if (command != null) {
-            shown = shown.getSubcommands().get(command);
-            if (shown == null) throw UnknownCommand.ofHelpTopic(command, surroundings());
-        }
-        if (output().isJson()) HelpJson.print(shown, surroundings().out());
-        else if (all && command == null)
-            surroundings().out().print(Overview.full(shown.getCommandSpec(), Screen.ofOut(surroundings())));
-        else shown.usage(spec.commandLine().getParent().getOut());
+        CommandLine program = spec.commandLine().getParent();
+        Optional<HelpTopic> topic = Optional.ofNullable(name).flatMap(HelpTopic::of);
+        CommandLine shown = name == null || topic.isPresent()
+                ? program
+                : program.getSubcommands().get(name);
+        if (shown == null) throw UnknownCommand.ofHelpTopic(name, surroundings());
+        Overview overview = new Overview(program.getCommandSpec(), Screen.ofOut(surroundings()));
+        PrintStream out = surroundings().out();
+        if (output().isJson() && topic.isPresent())
+            HelpJson.print(topic.get().commands(program.getCommandSpec()), program, out);
+        else if (output().isJson()) HelpJson.print(shown, out);
+        else if (topic.isPresent()) out.print(overview.of(topic.get()));
+        else if (all && name == null) out.print(overview.full());
+        else shown.usage(program.getOut());
         return ExitStatus.OK;
     }
 }

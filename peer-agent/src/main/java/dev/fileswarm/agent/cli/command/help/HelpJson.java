@@ -21,11 +21,19 @@ public final class HelpJson {
 
     /** Prints one command, or, of the whole command line, all that there are. */
     public static void print(CommandLine shown, PrintStream out) {
-        List<CommandLine> commands = shown.getParent() == null
-                ? shown.getSubcommands().values().stream().distinct().toList()
-                : List.of(shown);
-        for (CommandLine command : commands) out.println(JsonLine.of("command", fields(command.getCommandSpec())));
-        CommandLine root = shown.getParent() == null ? shown : shown.getParent();
+        if (shown.getParent() != null) print(List.of(shown.getCommandSpec()), shown.getParent(), out);
+        else
+            print(
+                    shown.getSubcommands().values().stream()
+                            .distinct()
+                            .map(CommandLine::getCommandSpec)
+                            .toList(),
+                    shown,
+                    out);
+    }
+
+    static void print(List<CommandSpec> commands, CommandLine root, PrintStream out) {
+        for (CommandSpec command : commands) out.println(JsonLine.of("command", fields(command)));
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("count", commands.size());
         result.put("options", options(root.getCommandSpec()));

@@ -68,6 +68,13 @@ final class HelpPage {
                         .orElse(0));
     }
 
+    /** Command lines, which may take two thirds of the width before their descriptions go below them. */
+    void examples(SequencedMap<String, String> descriptions) {
+        int longest =
+                descriptions.keySet().stream().mapToInt(String::length).max().orElse(0);
+        list(descriptions, longest <= columns * 2 / 3 ? longest : 0);
+    }
+
     /** A term that is longer than {@code termCells} gets a line of its own. */
     void list(SequencedMap<String, String> descriptions, int termCells) {
         int indent = INDENT.length() + termCells + GAP.length();

@@ -38,7 +38,8 @@ public final class HelpText {
 
     private static String of(CommandSpec command, Screen screen) {
         if (command.parent() != null) return new HelpText(command, screen).render();
-        return screen.isTerminal() ? Overview.brief(command, screen) : Overview.full(command, screen);
+        Overview overview = new Overview(command, screen);
+        return screen.isTerminal() ? overview.brief() : overview.full();
     }
 
     private String render() {

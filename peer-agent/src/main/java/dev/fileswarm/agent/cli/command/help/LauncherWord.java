@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Words that the launcher takes itself, because they run another program: known here for help and for mistyped words. */
 public enum LauncherWord {
     TRACKER(
-            "Run a tracker, which peers use to find each other",
+            "Run a tracker, which machines use to find each other",
             "--advertise --agent-archives --allowed-hosts --bind --certificate --data --help --insecure-http --limits --management-bind"
                     + " --management-port --mongodb --mongodb-file --open --port --private-key --trusted-proxies --version",
             "fileswarm tracker",
