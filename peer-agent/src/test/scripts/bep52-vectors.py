@@ -4,7 +4,7 @@
     apt-get install python3-libtorrent          (Debian; libtorrent 2.0 or newer)
     /usr/bin/python3 peer-agent/src/test/scripts/bep52-vectors.py > FILE
 
-For the standard layout the root is libtorrent's own "pieces root"; a plain implementation of docs/content-ids.md, which
+For the standard layout the root is libtorrent's own "pieces root"; a plain implementation of docs/internals/content-ids.md, which
 follows its definitions and shares no code with the program, must agree with it, and gives the ids of the other layouts.
 
 The contents are made by a linear congruential generator, eight bytes at a time, most significant first, cut to the size:

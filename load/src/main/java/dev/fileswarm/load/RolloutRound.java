@@ -52,7 +52,7 @@ final class RolloutRound {
         return json.contains("\"counter\":" + number + ",");
     }
 
-    /** Signs the version and its tag move as docs/artifacts.md specifies, and starts the clock. */
+    /** Signs the version and its tag move as docs/internals/artifacts.md specifies, and starts the clock. */
     void publish(Player publisher, Connection connection) throws IOException, GeneralSecurityException {
         String cluster = Requests.field(connection.call(Requests.get("/api/v1/tracker", null)), "trackerId");
         String header = signed("cluster", cluster, "owner", owner, "name", ARTIFACT);

@@ -5,7 +5,7 @@ import dev.fileswarm.agent.model.Digest;
 import java.nio.ByteBuffer;
 
 /**
- * The binary SHA-256 tree of docs/content-ids.md. Heights count from the leaves: a block's hash has height 0, a tree of
+ * The binary SHA-256 tree of docs/internals/content-ids.md. Heights count from the leaves: a block's hash has height 0, a tree of
  * height h has 2^h leaves, and leaves that no block stands for are 32 zero bytes.
  */
 public final class MerkleTree {

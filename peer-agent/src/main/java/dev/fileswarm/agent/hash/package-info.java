@@ -1,5 +1,5 @@
 /**
- * The Merkle tree of docs/content-ids.md: hashing files, proving manifests and chunks.
+ * The Merkle tree of docs/internals/content-ids.md: hashing files, proving manifests and chunks.
  *
  * <p>Uses {@code model}. Reads what it is given; knows nothing of peers or of where files lie.
  */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The name of an artifact under its owner, in Unicode form NFC. Case matters. A name is also the default folder name at a
  * receiver and one segment of a URL, which is why some characters are excluded. The tracker applies the same rule
- * (docs/artifact-vectors.json).
+ * (docs/internals/artifact-vectors.json).
  */
 @NullMarked
 public record ArtifactName(String value) {

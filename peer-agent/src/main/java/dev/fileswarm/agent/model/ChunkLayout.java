@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.Objects;
 
 /**
- * How a content of a given size is cut into chunks and blocks (docs/content-ids.md).
+ * How a content of a given size is cut into chunks and blocks (docs/internals/content-ids.md).
  *
  * @param sizeBytes size of the whole content, 0 to 2^53 - 1
  * @param kind how the cut is described in the content id

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a content is known by: its Merkle root, its size and its layout (docs/content-ids.md).
+ * What a content is known by: its Merkle root, its size and its layout (docs/internals/content-ids.md).
  *
  * <p>The text form is {@code ROOT-SIZE}, {@code ROOT-SIZE-cBYTES} or {@code ROOT-SIZE-nN}.
  */

@@ -7,7 +7,7 @@ import java.util.Base64;
 
 /**
  * The tracker's signed word that a name belongs to a key, by which peers check each other while the tracker is away
- * (docs/wire-protocol.md, "The credential").
+ * (docs/internals/wire-protocol.md, "The credential").
  *
  * @param text the whole credential as it travels
  */

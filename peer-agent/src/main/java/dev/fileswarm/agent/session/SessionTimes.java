@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param silence without hearing anything, before giving up
  */
 public record SessionTimes(Duration hello, Duration ping, Duration silence) {
-    /** Those of docs/wire-protocol.md. */
+    /** Those of docs/internals/wire-protocol.md. */
     public static SessionTimes standard() {
         return new SessionTimes(Duration.ofSeconds(10), Duration.ofSeconds(15), Duration.ofSeconds(60));
     }

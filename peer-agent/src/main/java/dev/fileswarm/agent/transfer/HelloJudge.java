@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The checks of docs/wire-protocol.md, "The link", 4: credential, key, pins, blocks, in this order. */
+/** The checks of docs/internals/wire-protocol.md, "The link", 4: credential, key, pins, blocks, in this order. */
 final class HelloJudge {
     private static final Logger log = LoggerFactory.getLogger(HelloJudge.class);
 

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.wire;
 
-/** Why a link ended: the codes of GOODBYE in docs/wire-protocol.md, and the way in which a link ends without one. */
+/** Why a link ended: the codes of GOODBYE in docs/internals/wire-protocol.md, and the way in which a link ends without one. */
 public enum CloseReason {
     DONE(0),
     SHUTTING_DOWN(1),

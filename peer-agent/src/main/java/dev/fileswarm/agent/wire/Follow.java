@@ -7,7 +7,7 @@ public record Follow(ContentId content, Wish wish) implements Frame {
     /** Contents that one side may follow on a link. */
     public static final int MAX_CONTENTS = 1_024;
 
-    /** What is wished for; each is its code in docs/wire-protocol.md. */
+    /** What is wished for; each is its code in docs/internals/wire-protocol.md. */
     public enum Wish {
         /** Nothing more: the sender has what it wanted, or has it from others. */
         DONE,

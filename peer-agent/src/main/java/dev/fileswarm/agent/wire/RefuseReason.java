@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.wire;
 
-/** Why a peer refuses a request; the codes of REFUSE in docs/wire-protocol.md. */
+/** Why a peer refuses a request; the codes of REFUSE in docs/internals/wire-protocol.md. */
 public enum RefuseReason {
     NOT_HELD(1),
     UNKNOWN_CONTENT(2),

@@ -1,5 +1,5 @@
 /**
- * The frames that peers exchange (docs/wire-protocol.md): one record each, checked when made, and the codec between them and
+ * The frames that peers exchange (docs/internals/wire-protocol.md): one record each, checked when made, and the codec between them and
  * bytes.
  *
  * <p>Uses {@code model}. Knows no socket, no clock, and not which frame may follow which.

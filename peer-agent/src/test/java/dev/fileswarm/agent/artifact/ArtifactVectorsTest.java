@@ -33,9 +33,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The agent agrees with docs/artifact-vectors.json, which the tracker's tests read too. */
+/** The agent agrees with docs/internals/artifact-vectors.json, which the tracker's tests read too. */
 class ArtifactVectorsTest {
-    private static final JsonNode VECTORS = new JsonMapper().readTree(Path.of("..", "docs", "artifact-vectors.json"));
+    private static final JsonNode VECTORS =
+            new JsonMapper().readTree(Path.of("..", "docs", "internals", "artifact-vectors.json"));
     private static final PeerKey KEY = PeerKey.parse(VECTORS.get("publicKey").asString());
     private static final PeerName OWNER = new PeerName("anna");
     private static final ArtifactName NAME = new ArtifactName("any");

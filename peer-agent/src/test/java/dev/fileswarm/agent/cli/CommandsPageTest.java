@@ -8,10 +8,7 @@ import dev.fileswarm.agent.shell.OldWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,29 +19,17 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The page about the commands and the commands themselves say the same. */
+/** The commands document themselves, and agree with the reference pages that are not generated from them. */
 class CommandsPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "commands.md");
-
-    @TempDir
-    Path folder;
-
-    CommandLine fileswarm;
-    Map<String, String> sections;
+    private CommandLine fileswarm;
 
     @BeforeEach
-    void setUp() throws IOException {
+    void setUp(@TempDir Path folder) {
         fileswarm = Main.commandLine(new CommandLineRunner(folder).surroundings(), List.of());
-        sections = sections(Files.readString(PAGE));
     }
 
-    private static Map<String, String> sections(String page) {
-        Map<String, String> sections = new LinkedHashMap<>();
-        for (String part : page.split("\n(?=###? )")) {
-            String title = part.lines().findFirst().orElse("").replaceFirst("^#+ ", "");
-            sections.put(title, part);
-        }
-        return sections;
+    private static String page(String name) throws IOException {
+        return Files.readString(Path.of("..", "docs", "reference", name));
     }
 
     private Stream<CommandSpec> commands() {
@@ -53,44 +38,6 @@ class CommandsPageTest {
 
     private static Stream<OptionSpec> ownOptions(CommandSpec command) {
         return command.options().stream().filter(option -> !option.inherited() && !option.hidden());
-    }
-
-    @Test
-    void every_command_has_a_section_with_an_example() {
-        commands()
-                .forEach(command -> assertThat(sections.get(command.name()))
-                        .as("section of \"%s\" in docs/commands.md", command.name())
-                        .isNotNull()
-                        .contains("```\nfileswarm ")
-                        .contains("fileswarm " + command.name()));
-    }
-
-    @Test
-    void every_option_stands_in_its_commands_section() {
-        commands()
-                .forEach(command -> ownOptions(command)
-                        .forEach(option -> assertThat(sections.get(command.name()))
-                                .as("%s in the section of \"%s\"", option.longestName(), command.name())
-                                .contains("`" + option.longestName())));
-    }
-
-    @Test
-    void every_option_of_all_commands_stands_at_the_top() {
-        for (OptionSpec option : fileswarm.getCommandSpec().options()) {
-            for (String name : option.names()) {
-                assertThat(sections.get("Conventions")).contains("`" + name);
-            }
-        }
-    }
-
-    @Test
-    void nothing_is_described_that_does_not_exist() {
-        List<String> described = new ArrayList<>();
-        sections.forEach((title, text) -> {
-            if (text.startsWith("### ")) described.add(title);
-        });
-
-        assertThat(CommandLineRunner.PROGRAM.commandsAndLauncherWords()).containsAll(described);
     }
 
     @Test
@@ -108,8 +55,8 @@ class CommandsPageTest {
     }
 
     @Test
-    void every_word_of_older_programs_is_listed_with_what_it_is_here() {
-        String table = sections.get("Legacy commands");
+    void every_word_of_older_programs_is_listed_with_what_it_is_here() throws IOException {
+        String table = page("shell.md");
         for (OldWords.Row row : OldWords.rows()) {
             String old = (row.word() + " " + row.form()).strip();
             if (row.here().isEmpty()) assertThat(table).contains("`" + old + "`");
@@ -122,18 +69,18 @@ class CommandsPageTest {
     }
 
     @Test
-    void every_exit_status_is_listed() {
+    void every_exit_status_is_listed() throws IOException {
         for (ExitStatus status : ExitStatus.values()) {
-            assertThat(sections.get("Conventions")).contains("\n| " + status.code() + " | ");
+            assertThat(page("errors.md")).contains("\n| " + status.code() + " | ");
         }
     }
 
     @Test
-    void the_help_lists_the_same_statuses_as_the_page() {
+    void the_help_lists_the_same_statuses_as_the_page() throws IOException {
         String help = fileswarm.getUsageMessage(CommandLine.Help.Ansi.OFF);
         String listed = help.substring(help.indexOf("Exit status:"));
         assertThat(numbers("\\b(\\d+)\\s+[a-z]", listed))
-                .isEqualTo(numbers("\n\\| (\\d+) \\| ", sections.get("Conventions")))
+                .isEqualTo(numbers("\n\\| (\\d+) \\| ", page("errors.md")))
                 .contains("143");
     }
 
@@ -146,9 +93,9 @@ class CommandsPageTest {
     }
 
     @Test
-    void every_setting_is_listed() {
+    void every_setting_is_listed() throws IOException {
         for (String key : Config.KEYS) {
-            assertThat(sections.get("Conventions")).contains("`" + key + "`");
+            assertThat(page("settings.md")).contains("`" + key + "`");
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every line that commands print with {@code --json} is as docs/commands.md shows it. */
+/** Every line that commands print with {@code --json} is as docs/reference/json.md shows it. */
 class JsonPageTest {
 
     @TempDir
@@ -56,7 +56,7 @@ class JsonPageTest {
 
     @Test
     void every_line_is_as_the_page_shows_it() throws IOException, InterruptedException {
-        page = PageJson.read(Path.of("..", "docs", "commands.md"));
+        page = PageJson.read(Path.of("..", "docs", "reference", "json.md"));
         Path file = Files.write(folder.resolve("a.bin"), TestTree.randomBytes(1, 600_000));
         try (FakeTracker tracker = FakeTracker.start()) {
             CommandLineRunner anna = runner("anna", tracker);

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The lines that docs/commands.md shows for each command, and whether real ones are like them. */
+/** The lines that docs/reference/json.md shows for each command, and whether real ones are like them. */
 final class PageJson {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern CODE = Pattern.compile("`([^`\n]+)`");

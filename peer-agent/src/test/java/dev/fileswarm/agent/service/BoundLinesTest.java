@@ -55,7 +55,7 @@ class BoundLinesTest {
 
     @Test
     void every_bound_has_a_sentence_and_stands_on_the_page() throws IllegalAccessException, IOException {
-        String page = Files.readString(Path.of("..", "docs", "commands.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference", "downloads.md"));
         for (Field field : Bound.class.getFields()) {
             String word = (String) field.get(null);
             assertThat(text(word)).as(word).contains(" ").doesNotContain("null");

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulated tracker chooses as the real one does, whose test reads the same vectors. */
 class HolderChoiceTest {
-    private static final Path VECTORS = Path.of("..", "docs", "holder-choice-vectors.txt");
+    private static final Path VECTORS = Path.of("..", "docs", "internals", "holder-choice-vectors.txt");
 
     static Stream<String> vectors() throws IOException {
         return Files.readAllLines(VECTORS).stream().filter(line -> !line.isEmpty() && !line.startsWith("#"));

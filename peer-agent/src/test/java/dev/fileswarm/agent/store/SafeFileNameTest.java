@@ -80,7 +80,7 @@ class SafeFileNameTest {
     }
 
     private static List<String> vectors(String kind) throws IOException {
-        return Files.readAllLines(Path.of("..", "docs", "file-name-vectors.txt")).stream()
+        return Files.readAllLines(Path.of("..", "docs", "internals", "file-name-vectors.txt")).stream()
                 .filter(line -> line.startsWith(kind))
                 .map(line -> ESCAPED.matcher(line.substring(kind.length()))
                         .replaceAll(code -> Matcher.quoteReplacement(

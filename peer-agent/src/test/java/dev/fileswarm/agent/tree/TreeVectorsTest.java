@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the vectors of docs/tree-vectors.txt. */
+/** Runs the vectors of docs/internals/tree-vectors.txt. */
 class TreeVectorsTest {
-    private static final Path VECTORS = Path.of("..", "docs", "tree-vectors.txt");
+    private static final Path VECTORS = Path.of("..", "docs", "internals", "tree-vectors.txt");
 
     @TempDir
     Path folder;

@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Frames of every kind with their bytes. The bytes were made from docs/wire-protocol.md by another program, not by the codec.
+ * Frames of every kind with their bytes. The bytes were made from docs/internals/wire-protocol.md by another program, not by the codec.
  *
  * @param name for a test's name
  */

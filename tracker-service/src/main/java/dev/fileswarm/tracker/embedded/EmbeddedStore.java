@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * -9} and power loss, in a journal in its data folder.
  *
  * <p>It has no login: whoever has an account on this host can read and change it. Ordinary drivers connect to {@link
- * #connectionString()}; what they may use is listed in docs/tracker-internals.md.
+ * #connectionString()}; what they may use is listed in docs/internals/tracker.md.
  */
 public final class EmbeddedStore implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedStore.class);

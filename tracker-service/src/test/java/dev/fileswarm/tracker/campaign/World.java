@@ -60,7 +60,7 @@ final class World {
     /** Tracker and agent agree on these; "no" ones are no ids. */
     private static List<String> vectors() {
         try {
-            return Files.readAllLines(Path.of("..", "docs", "content-id-vectors.txt")).stream()
+            return Files.readAllLines(Path.of("..", "docs", "internals", "content-id-vectors.txt")).stream()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> line.substring(3))
                     .map(line -> line.contains(" ") && line.matches("\\S+( \\d+){3}") ? line.split(" ")[0] : line)

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tracker and agent share no code, so one list says for both under which names files are offered. */
 class FileNameVectorsTest {
-    private static final Path VECTORS = Path.of("..", "docs", "file-name-vectors.txt");
+    private static final Path VECTORS = Path.of("..", "docs", "internals", "file-name-vectors.txt");
     private static final String CONTENT = "cd".repeat(32) + "-7";
 
     private static TestPeer peer;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the script for CI jobs in docs/rest-api.md. */
+/** Runs the script for CI jobs in docs/reference/rest-api.md. */
 class WatchScriptTest extends RolloutFixture {
     private static final String FIRST_WORD = "artifact=ann/model";
 
@@ -46,7 +46,7 @@ class WatchScriptTest extends RolloutFixture {
     }
 
     private String script() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "rest-api.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference", "rest-api.md"));
         int start = page.indexOf(FIRST_WORD);
         return "artifact=" + ann.name() + "/model"
                 + page.substring(start + FIRST_WORD.length(), page.indexOf("```", start));

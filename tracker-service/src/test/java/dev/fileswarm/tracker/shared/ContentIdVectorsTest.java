@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tracker and agent share no code, so one list of ids says for both what is an id, and what it means. */
 class ContentIdVectorsTest {
-    private static final Path VECTORS = Path.of("..", "docs", "content-id-vectors.txt");
+    private static final Path VECTORS = Path.of("..", "docs", "internals", "content-id-vectors.txt");
 
     static List<String> of(String kind) throws IOException {
         return Files.readAllLines(VECTORS).stream()

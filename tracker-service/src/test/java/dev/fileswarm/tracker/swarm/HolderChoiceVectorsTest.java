@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the agent's simulated swarms take for the tracker's choice is what it chooses. */
 class HolderChoiceVectorsTest {
-    private static final Path VECTORS = Path.of("..", "docs", "holder-choice-vectors.txt");
+    private static final Path VECTORS = Path.of("..", "docs", "internals", "holder-choice-vectors.txt");
 
     static Stream<String> vectors() throws IOException {
         return Files.readAllLines(VECTORS).stream().filter(line -> !line.isEmpty() && !line.startsWith("#"));

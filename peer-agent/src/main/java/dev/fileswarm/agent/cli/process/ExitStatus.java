@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
-/** What a command's exit status says (docs/commands.md). */
+/** What a command's exit status says (docs/reference/errors.md). */
 public enum ExitStatus {
     OK(0),
     FAILED(1),

@@ -9,7 +9,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Accepts any single certificate over an Ed25519 key. TLS proves that the other side has the key; whether it may link with it
- * is judged after the handshake, from its credential and the pins (docs/wire-protocol.md, "The link").
+ * is judged after the handshake, from its credential and the pins (docs/internals/wire-protocol.md, "The link").
  */
 final class AnyEd25519TrustManager extends X509ExtendedTrustManager {
     @Override

@@ -12,7 +12,7 @@ import javax.net.ssl.TrustManager;
 final class TlsContext {
     static final String ALPN = "fileswarm/1";
 
-    /** AES-128-GCM first: fastest where measured (docs/agent-internals.md), and no weaker in this use. */
+    /** AES-128-GCM first: fastest where measured (docs/internals/agent.md), and no weaker in this use. */
     private static final String[] CIPHER_SUITES = {
         "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"
     };

@@ -1,5 +1,5 @@
 /**
- * Blocks in sealed datagrams, for links on which TCP is slow (docs/wire-protocol.md, "Datagrams").
+ * Blocks in sealed datagrams, for links on which TCP is slow (docs/internals/wire-protocol.md, "Datagrams").
  *
  * <p>{@link dev.fileswarm.agent.transport.udp.Association} and all that it is made of (round trip, loss, rate, window, pacing,
  * path MTU) are pure: a datagram or a call and the time go in, datagrams and the next time come out. {@link

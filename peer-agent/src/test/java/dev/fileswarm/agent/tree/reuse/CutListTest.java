@@ -47,7 +47,7 @@ class CutListTest {
                 .mapToObj(number -> number + "\n")
                 .collect(Collectors.joining());
 
-        assertThat(Files.readString(Path.of("../docs/tree-format.md")))
+        assertThat(Files.readString(Path.of("../docs/internals/tree-format.md")))
                 .contains(String.join("\n", piecesOf(numbers.getBytes(StandardCharsets.US_ASCII))));
     }
 
