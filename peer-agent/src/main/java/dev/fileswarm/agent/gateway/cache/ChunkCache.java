@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores verified chunks up to a size, and evicts the least recently used. Thread-safe.
+ * Stores verified chunks up to a {@linkplain CacheLimit size}, and evicts the least recently used. Thread-safe.
  *
  * <p>A reader pins the chunks that it is about to read. A pinned chunk is never evicted. A pinned chunk that is not stored
  * already counts towards the size, and is the {@linkplain #demand demand} that a download fills.
@@ -51,8 +51,10 @@ final class ChunkCache {
     }
 
     private final Path folder;
-    private final long capacityBytes;
     private final Seeding seeding;
+
+    @GuardedBy("this")
+    private final CacheLimit limit;
 
     @GuardedBy("this")
     private final Map<ContentId, Entry> entries = new HashMap<>();
@@ -68,7 +70,14 @@ final class ChunkCache {
     private final Set<ContentId> unannounced = new HashSet<>();
 
     @GuardedBy("this")
+    private long capacityBytes;
+
+    @GuardedBy("this")
     private long usedBytes;
+
+    /** The part of the used space that is in the files of chunks. */
+    @GuardedBy("this")
+    private long storedBytes;
 
     @GuardedBy("this")
     private long pinnedBytes;
@@ -76,15 +85,15 @@ final class ChunkCache {
     @GuardedBy("this")
     private long lastUseMicros;
 
-    private ChunkCache(Path folder, long capacityBytes, Seeding seeding) {
+    private ChunkCache(Path folder, CacheLimit limit, Seeding seeding) {
         this.folder = folder;
-        this.capacityBytes = capacityBytes;
+        this.limit = limit;
         this.seeding = seeding;
     }
 
     /** Takes over the chunks of an earlier run, as far as they fit. */
     static ChunkCache open(Path folder, long capacityBytes, Seeding seeding) throws IOException {
-        ChunkCache cache = new ChunkCache(folder, capacityBytes, seeding);
+        ChunkCache cache = new ChunkCache(folder, new CacheLimit(folder, capacityBytes), seeding);
         cache.restore(ContentFolder.scan(folder));
         return cache;
     }
@@ -98,10 +107,16 @@ final class ChunkCache {
             lastUseMicros = stored.usedMicros();
         }
         unannounced.addAll(entries.keySet());
+        fitToDisk();
+    }
+
+    /** Adapts the size to the free space, which other programs change too. */
+    synchronized void fitToDisk() {
+        capacityBytes = limit.measure(storedBytes);
         evictExcess();
     }
 
-    long capacityBytes() {
+    synchronized long capacityBytes() {
         return capacityBytes;
     }
 
@@ -120,7 +135,10 @@ final class ChunkCache {
         if (slot.pins++ == 0) {
             pinnedBytes += slot.sizeBytes;
             evictable.remove(slot);
-            if (!slot.isStored) slot.entry.missing.add(slot);
+            if (!slot.isStored) {
+                slot.entry.missing.add(slot);
+                fitToDisk();
+            }
         }
         evictExcess();
         return new Pin(slot);
@@ -253,6 +271,7 @@ final class ChunkCache {
 
     @GuardedBy("this")
     private void markStored(Slot slot) {
+        if (!slot.isStored) storedBytes += slot.sizeBytes;
         slot.entry.stored.add(slot.chunk);
         slot.entry.missing.remove(slot);
         synchronized (slot) {
@@ -264,6 +283,7 @@ final class ChunkCache {
     @GuardedBy("this")
     private void evictExcess() {
         while (usedBytes > capacityBytes && !evictable.isEmpty()) {
+            limit.reached(capacityBytes);
             Slot slot = evictable.removeFirst();
             deleteFile(slot);
             remove(slot);
@@ -273,6 +293,7 @@ final class ChunkCache {
     @GuardedBy("this")
     private void deleteFile(Slot slot) {
         slot.isStored = false;
+        storedBytes -= slot.sizeBytes;
         slot.entry.stored.remove(slot.chunk);
         unrecordedUses.remove(slot);
         unannounced.add(slot.entry.files.content());

@@ -114,6 +114,7 @@ public final class ContentReader implements AutoCloseable {
     }
 
     private void maintain() {
+        cache.fitToDisk();
         cache.takeUnannounced().forEach(swarm.holdings()::announce);
         cache.recordUses();
     }
