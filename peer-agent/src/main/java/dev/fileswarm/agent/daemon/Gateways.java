@@ -10,6 +10,7 @@ import dev.fileswarm.agent.gateway.GatewayFolder;
 import dev.fileswarm.agent.gateway.GatewayServer;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.gateway.Links;
+import dev.fileswarm.agent.gateway.ModificationTimes;
 import dev.fileswarm.agent.gateway.OfferedFiles;
 import dev.fileswarm.agent.gateway.Route;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
@@ -27,6 +28,7 @@ import dev.fileswarm.agent.transport.tcp.MachineAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -81,10 +83,11 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     swarm));
             ArtifactReader artifacts = opened.add(new ArtifactReader(parts.artifacts(), reader, scratch));
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
+            ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
             List<Route> routes = List.of(
-                    new FilesRoute(offers, reader),
-                    new ArtifactsRoute(artifacts, parts.tracker().artifacts()),
-                    new HubRoutes(artifacts, settings.trusted(), Clock.system()));
+                    new FilesRoute(offers, reader, times),
+                    new ArtifactsRoute(artifacts, parts.tracker().artifacts(), times),
+                    new HubRoutes(artifacts, settings.trusted(), times, Clock.system()));
             int port = opened.add(GatewayServer.start(settings, token, routes)).port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
             Links links = new Links(

@@ -51,8 +51,12 @@ final class AccessControl {
     private boolean hasToken(Exchange exchange) {
         String[] parts = exchange.header("Authorization").orElse("").split(" +", 2);
         if (parts.length < 2) return false;
-        if (parts[0].equalsIgnoreCase("Bearer")) return areEqual(token, parts[1]);
-        return parts[0].equalsIgnoreCase("Basic") && areEqual(token, password(parts[1]));
+        if (parts[0].equalsIgnoreCase("Bearer")) return isToken(parts[1]);
+        return parts[0].equalsIgnoreCase("Basic") && isToken(password(parts[1]));
+    }
+
+    private boolean isToken(String given) {
+        return areEqual(token, given) || areEqual(GatewayFolder.TOKEN_PREFIX + token, given);
     }
 
     private static String password(String basic) {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.ArtifactClient;
@@ -13,6 +14,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,7 +23,7 @@ import org.eclipse.jetty.util.URIUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /artifacts/OWNER/NAME/VERSION-or-TAG/PATH}, and a listing at each level above. */
-public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker) implements Route {
+public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker, ModificationTimes times) implements Route {
     static final String PREFIX = "artifacts";
 
     /** The shortest path that names a version, with placeholders. */
@@ -38,8 +40,14 @@ public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker) impl
             case 2 -> listArtifacts(exchange, parse(() -> new PeerName(path.get(1))));
             case 3 -> listVersions(exchange, reference(path, Reference.Tag.LATEST.name()));
             default -> {
-                try (OpenTree tree = reader.open(reader.resolve(reference(path, path.get(3))))) {
-                    sendEntry(exchange, tree, String.join("/", path.subList(4, path.size())));
+                Reference reference = reference(path, path.get(3));
+                ArtifactVersion version = reader.resolve(reference);
+                Instant modified = reference.selector() instanceof Reference.Tag tag
+                        ? times.of(
+                                String.join("/", PREFIX, version.owner(), version.name(), tag.name()), version.tree())
+                        : version.time();
+                try (OpenTree tree = reader.open(version)) {
+                    sendEntry(exchange, tree, String.join("/", path.subList(4, path.size())), modified);
                 }
             }
         }
@@ -98,16 +106,16 @@ public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker) impl
         Listing.send(exchange, artifact.toString(), Stream.concat(tags, versions));
     }
 
-    private static void sendEntry(Exchange exchange, OpenTree tree, String path)
+    private static void sendEntry(Exchange exchange, OpenTree tree, String path, Instant modified)
             throws AgentException, IOException, InterruptedException {
         TreeEntry entry = tree.follow(path).orElse(null);
         if (entry instanceof TreeEntry.File && asksForTar(exchange)) {
             throw notAFolder(exchange.path().subList(0, exchange.path().size() - 1));
         }
         if (entry instanceof TreeEntry.File file && !exchange.hasTrailingSlash()) {
-            tree.send(exchange, file);
+            tree.send(exchange, file, modified);
         } else if (entry instanceof TreeEntry.Folder folder) {
-            sendFolder(exchange, tree, folder);
+            sendFolder(exchange, tree, folder, modified);
         } else {
             String missing = exchange.hasTrailingSlash() ? " has no folder " : " has no file ";
             throw new AgentException(
@@ -115,13 +123,13 @@ public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker) impl
         }
     }
 
-    private static void sendFolder(Exchange exchange, OpenTree tree, TreeEntry.Folder folder)
+    private static void sendFolder(Exchange exchange, OpenTree tree, TreeEntry.Folder folder, Instant modified)
             throws AgentException, IOException, InterruptedException {
         Optional<String> format = exchange.query("format");
         if (format.isPresent()) {
             if (!format.get().equals("tar"))
                 throw new Refusal(400, "unknown format " + TreePaths.quote(format.get()), "use ?format=tar");
-            tree.sendTar(exchange, folder);
+            tree.sendTar(exchange, folder, modified);
             return;
         }
         Stream<Listing.Row> archive =

@@ -9,6 +9,7 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +26,12 @@ final class Dispatcher extends Handler.Abstract {
                     + " script-src 'none'; style-src 'self' 'unsafe-inline'";
 
     private final AccessControl access;
+    private final @Nullable String publicUrl;
     private final List<Route> routes;
 
-    Dispatcher(AccessControl access, List<Route> routes) {
+    Dispatcher(AccessControl access, @Nullable String publicUrl, List<Route> routes) {
         this.access = access;
+        this.publicUrl = publicUrl;
         this.routes = List.copyOf(routes);
     }
 
@@ -36,7 +39,7 @@ final class Dispatcher extends Handler.Abstract {
     public boolean handle(Request request, Response response, Callback callback) {
         request.addIdleTimeoutListener(_ -> false); // waiting for the swarm has timeouts of its own
         try {
-            answer(new Exchange(request, response));
+            answer(new Exchange(request, response, publicUrl));
             callback.succeeded();
         } catch (AgentException | IOException e) {
             log.info("A response of the gateway was cut off: {}", e.getMessage());

@@ -11,35 +11,45 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.jspecify.annotations.Nullable;
 
 /** One request and its response. Writes block. Not thread-safe. */
 public final class Exchange {
-    private static final int MAX_FORM_BYTES = 256 * 1024;
+    private static final int MAX_BODY_BYTES = 256 * 1024;
+
+    /** Keeps the headers within the 4 KiB that nginx accepts from a server by default. */
+    private static final int MAX_ERROR_HEADER_CHARS = 1_024;
+
+    private static final Pattern UNSAFE_IN_HEADER = Pattern.compile("[^ -~]");
+    private static final Pattern UNSAFE_IN_FILE_NAME = Pattern.compile("[^ -~]|[\"\\\\/;]");
 
     private final Request request;
     private final Response response;
+    private final @Nullable String publicUrl;
     private final List<String> path;
 
-    private Exchange(Request request, Response response, List<String> path) {
+    private Exchange(Request request, Response response, @Nullable String publicUrl, List<String> path) {
         this.request = request;
         this.response = response;
+        this.publicUrl = publicUrl;
         this.path = path;
     }
 
     /** Wraps a request whose path has not been parsed yet. */
-    Exchange(Request request, Response response) {
-        this(request, response, List.of());
+    Exchange(Request request, Response response, @Nullable String publicUrl) {
+        this(request, response, publicUrl, List.of());
     }
 
     /** Returns the same exchange with another path. */
     Exchange withPath(List<String> segments) {
-        return new Exchange(request, response, List.copyOf(segments));
+        return new Exchange(request, response, publicUrl, List.copyOf(segments));
     }
 
     /** Splits and decodes the path of the request. */
@@ -90,18 +100,19 @@ public final class Exchange {
 
     /** The first well-formed value of a query parameter. */
     public Optional<String> query(String name) {
-        return values(Objects.requireNonNullElse(request.getHttpURI().getQuery(), ""), name)
+        return formValues(Objects.requireNonNullElse(request.getHttpURI().getQuery(), ""), name)
                 .findFirst();
     }
 
-    /** Reads the body as a URL-encoded form, and returns the well-formed values of a field. */
-    public List<String> formValues(String name) throws AgentException, IOException {
-        byte[] form = Content.Source.asInputStream(request).readNBytes(MAX_FORM_BYTES + 1);
-        if (form.length > MAX_FORM_BYTES) throw new Refusal(413, "the form is too large", "send several smaller ones");
-        return values(new String(form, StandardCharsets.UTF_8), name).toList();
+    /** Reads the body of a posted query as text. */
+    public String readBody() throws Refusal, IOException {
+        byte[] body = Content.Source.asInputStream(request).readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) throw new Refusal(413, "the query is too large", "send several smaller ones");
+        return new String(body, StandardCharsets.UTF_8);
     }
 
-    private static Stream<String> values(String parameters, String name) {
+    /** The well-formed values of a field in a URL-encoded form. */
+    public static Stream<String> formValues(String parameters, String name) {
         return Stream.of(parameters.split("&"))
                 .map(parameter -> parameter.split("=", 2))
                 .filter(parts -> parts[0].equals(name))
@@ -122,8 +133,9 @@ public final class Exchange {
         return method().equals("HEAD");
     }
 
-    /** The scheme, host and port under which the client has reached the gateway. */
-    public String origin() {
+    /** The start of every absolute URL in a response: the configured URL, else the origin that the client has reached. */
+    public String baseUrl() {
+        if (publicUrl != null) return publicUrl;
         return (request.isSecure() ? "https://" : "http://")
                 + request.getHttpURI().getAuthority();
     }
@@ -136,6 +148,23 @@ public final class Exchange {
     /** Sets a header of the response, which is kept if the response becomes an error. */
     public void setHeader(String name, String value) {
         response.getHeaders().put(name, value);
+    }
+
+    /** Gives the reason for an error in the header that Hugging Face's clients show. The answer to HEAD has no body. */
+    public void setErrorMessage(String message) {
+        String value = escape(UNSAFE_IN_HEADER, message);
+        setHeader("X-Error-Message", value.substring(0, Math.min(value.length(), MAX_ERROR_HEADER_CHARS)));
+    }
+
+    /** Names the file in both forms of RFC 6266, because curl reads only the plain one. */
+    void setDisposition(String type, String name) {
+        setHeader(
+                "Content-Disposition",
+                type + "; filename=\"" + escape(UNSAFE_IN_FILE_NAME, name) + "\"; filename*=UTF-8''" + encode(name));
+    }
+
+    private static String escape(Pattern unsafe, String text) {
+        return unsafe.matcher(text).replaceAll(match -> encode(match.group()));
     }
 
     Optional<String> responseHeader(String name) {
@@ -202,8 +231,9 @@ public final class Exchange {
                         HttpHeader.TRANSFER_ENCODING)
                 .forEach(response.getHeaders()::remove);
         if (status != 416) response.getHeaders().remove(HttpHeader.CONTENT_RANGE);
-        if (status == 503) setHeader("Retry-After", "5");
-        String advice = failure.advice().isEmpty() ? "" : "try: " + failure.advice() + "\n";
-        send(status, "text/plain; charset=utf-8", failure.getMessage() + "\n" + advice);
+        if (status == 429 || status == 503) setHeader("Retry-After", "5");
+        String text = failure.getMessage() + (failure.advice().isEmpty() ? "" : "\ntry: " + failure.advice());
+        setErrorMessage(text.replace("\n", "; "));
+        send(status, "text/plain; charset=utf-8", text + "\n");
     }
 }

@@ -4,13 +4,14 @@ import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Serves {@code /files/}, {@code /files/NAME}, {@code /files/ID} and {@code /files/ID/NAME}. */
-public record FilesRoute(OfferedFiles offers, ContentReader reader) implements Route {
+public record FilesRoute(OfferedFiles offers, ContentReader reader, ModificationTimes times) implements Route {
     static final String PREFIX = "files";
 
     @Override
@@ -29,7 +30,8 @@ public record FilesRoute(OfferedFiles offers, ContentReader reader) implements R
         }
         OfferedFiles.File file = offers.find(path.get(1));
         String name = path.size() == 3 ? path.get(2) : file.name();
-        new ServedFile(name, file.content(), file.offeredAt(), file.content(), 0).send(exchange, reader);
+        Instant modified = times.of(PREFIX + "/" + path.get(1), file.content().toString());
+        new ServedFile(name, file.content(), modified, file.content(), 0).send(exchange, reader);
         return true;
     }
 

@@ -11,8 +11,11 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** What a gateway keeps in the agent's store, readable by its owner alone: the format version, the token and the cache. */
+/** What a gateway keeps in the agent's store, readable by its owner alone: the format version, the token, the cache and modification times. */
 public final class GatewayFolder {
+    /** llama.cpp sends no token that lacks this prefix. An older token is accepted both with and without it. */
+    public static final String TOKEN_PREFIX = "hf_";
+
     private static final String FORMAT = "1";
     private static final int TOKEN_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -46,7 +49,7 @@ public final class GatewayFolder {
         if (Files.notExists(tokenFile())) {
             byte[] random = new byte[TOKEN_BYTES];
             RANDOM.nextBytes(random);
-            PrivateFiles.write(tokenFile(), HexFormat.of().formatHex(random) + "\n");
+            PrivateFiles.write(tokenFile(), TOKEN_PREFIX + HexFormat.of().formatHex(random) + "\n");
         }
         String token = read(tokenFile());
         if (token.matches("[A-Za-z0-9._~-]{32,256}")) return token;
@@ -59,6 +62,10 @@ public final class GatewayFolder {
 
     public Path cache() throws IOException {
         return created("cache");
+    }
+
+    public Path modificationTimes() {
+        return path.resolve("modified");
     }
 
     /** Returns the folder for temporary files, emptied of what an earlier run left. */

@@ -44,7 +44,7 @@ public final class GatewayServer implements AutoCloseable {
         ServerConnector connector = connector(server, settings);
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(settings.bounds().connections(), server));
-        server.setHandler(new Dispatcher(new AccessControl(settings, token), routes));
+        server.setHandler(new Dispatcher(new AccessControl(settings, token), settings.url(), routes));
         try {
             connector.open();
         } catch (IOException e) {

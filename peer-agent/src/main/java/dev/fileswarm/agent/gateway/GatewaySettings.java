@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param port 0 for any free port
  * @param isOpen whether clients need no token on an address other than loopback
  * @param tls null for plain HTTP
- * @param url the start of signed links, without a trailing slash; null to derive it from the address
+ * @param url the start of every URL that the gateway writes, without a trailing slash; null to derive it from the address
  * @param trusted the members whose imports are served under their names on the Hugging Face hub, in order of precedence
  */
 public record GatewaySettings(

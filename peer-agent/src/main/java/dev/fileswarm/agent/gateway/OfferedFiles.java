@@ -15,13 +15,11 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Finds offered files by name or id. A content that nobody offers is not found, even if this agent holds it. Thread-safe. */
 public final class OfferedFiles {
@@ -30,10 +28,9 @@ public final class OfferedFiles {
     /**
      * An offered file.
      *
-     * @param offeredAt null unless the tracker was asked by name
      * @param isFallback whether the tracker was unreachable, so that the file list as last seen was used
      */
-    record File(ContentId content, String name, @Nullable Instant offeredAt, boolean isFallback) {}
+    record File(ContentId content, String name, boolean isFallback) {}
 
     private final TrackerClient tracker;
     private final PeopleService people;
@@ -76,7 +73,7 @@ public final class OfferedFiles {
                 .filter(content -> isIdOf(word, content.content())
                         && content.offers() > 0
                         && !content.names().isEmpty())
-                .map(content -> new File(content.content(), content.names().getFirst(), null, false))
+                .map(content -> new File(content.content(), content.names().getFirst(), false))
                 .toList();
     }
 
@@ -86,7 +83,7 @@ public final class OfferedFiles {
                     Page.all(after -> tracker.offers(OfferFilter.named(name, null), after, Page.MAX_LIMIT));
             if (offers.isEmpty()) continue;
             return offers.stream()
-                    .map(offer -> new File(offer.content(), offer.name(), offer.offeredAt(), false))
+                    .map(offer -> new File(offer.content(), offer.name(), false))
                     .toList();
         }
         return List.of();
@@ -97,7 +94,7 @@ public final class OfferedFiles {
         boolean mayBeId = ContentId.looksLikePrefix(word);
         return people.table().rows().stream()
                 .filter(row -> names.contains(row.name()) || (mayBeId && isIdOf(word, row.contentId())))
-                .map(row -> new File(row.contentId(), row.name(), null, true))
+                .map(row -> new File(row.contentId(), row.name(), true))
                 .toList();
     }
 

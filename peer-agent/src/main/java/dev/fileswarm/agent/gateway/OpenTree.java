@@ -9,6 +9,7 @@ import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -72,9 +73,10 @@ public final class OpenTree implements AutoCloseable {
     }
 
     /** Answers with a file of this tree, honouring ranges and conditions. Headers that the route has set are kept, ETag included. */
-    public void send(Exchange exchange, TreeEntry.File file) throws AgentException, IOException, InterruptedException {
+    public void send(Exchange exchange, TreeEntry.File file, Instant modified)
+            throws AgentException, IOException, InterruptedException {
         String name = TreePaths.name(exchange.path().getLast());
-        new ServedFile(name, file.content(), version.time(), index().body(), file.bodyOffset()).send(exchange, reader);
+        new ServedFile(name, file.content(), modified, index().body(), file.bodyOffset()).send(exchange, reader);
     }
 
     /** Writes the bytes of a file of this tree, fetching them if necessary. The stream stays open. */
@@ -83,8 +85,9 @@ public final class OpenTree implements AutoCloseable {
     }
 
     /** Answers with a folder of this tree as a tar archive. */
-    void sendTar(Exchange exchange, TreeEntry.Folder folder) throws AgentException, IOException, InterruptedException {
-        new TarDownload(version, index(), folder).send(exchange, reader);
+    void sendTar(Exchange exchange, TreeEntry.Folder folder, Instant modified)
+            throws AgentException, IOException, InterruptedException {
+        new TarDownload(version, index(), folder, modified).send(exchange, reader);
     }
 
     @Override

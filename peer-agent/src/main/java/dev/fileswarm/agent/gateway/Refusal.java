@@ -5,10 +5,10 @@ import dev.fileswarm.agent.service.AgentException.Kind;
 import dev.fileswarm.agent.service.ErrorCode;
 
 /** An error that is answered with a given HTTP status. */
-final class Refusal extends AgentException {
+public final class Refusal extends AgentException {
     private final int status;
 
-    Refusal(int status, String message, String advice) {
+    public Refusal(int status, String message, String advice) {
         super(Kind.FAILED, "http-" + status, message, advice);
         this.status = status;
     }

@@ -14,7 +14,7 @@ public interface Route {
      */
     boolean handle(Exchange exchange) throws AgentException, IOException, InterruptedException;
 
-    /** Whether this route also answers POST at a path, because its clients send a read-only query as a form. */
+    /** Whether this route also answers POST at a path, because its clients send a read-only query in the body. */
     default boolean takesPostedQuery(List<String> path) {
         return false;
     }

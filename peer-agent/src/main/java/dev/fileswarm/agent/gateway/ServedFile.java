@@ -7,7 +7,6 @@ import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A file as the answer to a request.
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param container the content that has the file's bytes: the file itself, or the body of a tree
  * @param offset where the bytes start in the container
  */
-record ServedFile(String name, ContentId id, @Nullable Instant modified, ContentId container, long offset) {
+record ServedFile(String name, ContentId id, Instant modified, ContentId container, long offset) {
     /** Answers with the file or a range of it. HEAD and 304 need no data. An ETag that the route has set is kept. */
     void send(Exchange exchange, ContentReader reader) throws AgentException, IOException, InterruptedException {
         Validators validators =
@@ -26,7 +25,7 @@ record ServedFile(String name, ContentId id, @Nullable Instant modified, Content
         exchange.setHeader("Content-Length", Long.toString(sizeBytes));
         if (validators.answerIfNotModified(exchange)) return;
         exchange.setHeader("Content-Type", ContentTypes.of(name));
-        exchange.setHeader("Content-Disposition", "inline; filename*=UTF-8''" + Exchange.encode(name));
+        exchange.setDisposition("inline", name);
         if (exchange.isHead()) return;
         Optional<ByteRange> requested = exchange.header("Range")
                 .filter(_ -> validators.allowsRange(exchange))

@@ -16,20 +16,21 @@ import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** A folder of a tree as a tar archive, with the entries that {@code fileswarm get -o -} would write. */
-record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder folder) {
+record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder folder, Instant modified) {
     void send(Exchange exchange, ContentReader reader) throws AgentException, IOException, InterruptedException {
         requireNoOutsideLink();
         // Weak, because the archive's entries get the time of the request.
-        if (new Validators("W/\"" + version.tree() + "\"", version.time()).answerIfNotModified(exchange)) {
+        if (new Validators("W/\"" + version.tree() + "\"", modified).answerIfNotModified(exchange)) {
             exchange.sendHeaders();
             return;
         }
         exchange.setHeader("Content-Type", "application/x-tar");
-        exchange.setHeader("Content-Disposition", "attachment; filename*=UTF-8''" + Exchange.encode(fileName()));
+        exchange.setDisposition("attachment", fileName());
         if (exchange.isHead()) {
             exchange.sendHeaders();
             return;

@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param modified null if there is no time
  */
 record Validators(String etag, @Nullable Instant modified) {
+    /** Drops a time in the future, which RFC 9110 forbids. */
+    Validators {
+        if (modified != null && modified.isAfter(Instant.now())) modified = null;
+    }
+
     /**
      * Sets the validators on the response, and returns whether the client's copy is current, in which case the status is 304.
      *
@@ -46,7 +51,7 @@ record Validators(String etag, @Nullable Instant modified) {
         return tag.equals(etag) && !tag.startsWith("W/");
     }
 
-    /** A tag can move back to an older version, so only an equal time means an equal file. */
+    /** A later date comes from another clock, so only an equal one proves an equal file. */
     private boolean isModifiedAt(String date) {
         return modified != null && HttpDateTime.parseToEpoch(date) == modified.getEpochSecond() * 1_000;
     }

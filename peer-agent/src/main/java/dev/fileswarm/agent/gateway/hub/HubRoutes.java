@@ -2,21 +2,30 @@ package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.gateway.ArtifactReader;
 import dev.fileswarm.agent.gateway.Exchange;
+import dev.fileswarm.agent.gateway.ModificationTimes;
 import dev.fileswarm.agent.gateway.OpenTree;
+import dev.fileswarm.agent.gateway.Refusal;
 import dev.fileswarm.agent.gateway.Route;
 import dev.fileswarm.agent.hub.HubSource;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Answers the requests of the hub's clients. No answer mentions Xet, or a client would go past the gateway. Thread-safe. */
@@ -27,11 +36,14 @@ public final class HubRoutes implements Route {
     private static final int MAX_SIBLINGS = 10_000;
 
     private static final String COMMIT_HEADER = "X-Repo-Commit";
+    private static final String FORM = "application/x-www-form-urlencoded";
+    private static final Pattern HUB_LIBRARY_FROM_1 = Pattern.compile("\\bhf_hub/[1-9]");
     private static final JsonMapper JSON = new JsonMapper();
 
     private final ArtifactReader reader;
     private final Repositories repositories;
     private final RevisionCache revisions;
+    private final ModificationTimes times;
     private final Listings listings = new Listings();
 
     private record Sibling(String rfilename, long size, String blobId) {}
@@ -43,7 +55,8 @@ public final class HubRoutes implements Route {
      *
      * @param trusted the members whose imports are served under their hub names, in order of precedence
      */
-    public HubRoutes(ArtifactReader reader, List<PeerName> trusted, Clock clock) {
+    public HubRoutes(ArtifactReader reader, List<PeerName> trusted, ModificationTimes times, Clock clock) {
+        this.times = times;
         this.reader = reader;
         this.repositories = new Repositories(reader.artifacts(), trusted);
         this.revisions = new RevisionCache(repositories, clock);
@@ -61,13 +74,25 @@ public final class HubRoutes implements Route {
                 case PATHS -> sendPaths(exchange, request);
                 case FILE -> sendFile(exchange, request);
             }
+        } catch (AgentException e) {
+            throw e.is(ErrorCode.NO_SOURCE) && retriesOnly429(exchange, request)
+                    ? new Refusal(429, String.valueOf(e.getMessage()), e.advice())
+                    : e;
         } catch (NotFoundException e) {
             String message = String.valueOf(e.getMessage());
             exchange.setHeader("X-Error-Code", e.code());
-            exchange.setHeader("X-Error-Message", message); // the answer to HEAD has no body
+            exchange.setErrorMessage(message);
             send(exchange, 404, Map.of("error", message));
         }
         return true;
+    }
+
+    /** From release 1.0, huggingface_hub repeats a file's GET after a 429 but not after a 503. Earlier releases do the opposite. */
+    private static boolean retriesOnly429(Exchange exchange, HubRequest request) {
+        return request.operation() == HubRequest.Operation.FILE
+                && exchange.header("User-Agent")
+                        .filter(HUB_LIBRARY_FROM_1.asPredicate())
+                        .isPresent();
     }
 
     @Override
@@ -145,13 +170,13 @@ public final class HubRoutes implements Route {
         segments.addAll(List.of(request.id().split("/", -1)));
         segments.addAll(List.of("tree", revision.sha()));
         if (!request.path().isEmpty()) segments.addAll(List.of(request.path().split("/", -1)));
-        return segments.stream().map(Exchange::encode).collect(Collectors.joining("/", exchange.origin() + "/", ""));
+        return segments.stream().map(Exchange::encode).collect(Collectors.joining("/", exchange.baseUrl() + "/", ""));
     }
 
     /** Describes those of the posted paths that exist. */
     private void sendPaths(Exchange exchange, HubRequest request)
             throws NotFoundException, AgentException, IOException, InterruptedException {
-        List<String> paths = exchange.formValues("paths");
+        List<String> paths = postedPaths(exchange);
         Revision revision = revisions.resolve(request);
         try (OpenTree tree = reader.open(revision.version())) {
             Listing listing = listings.of(tree, revision);
@@ -164,6 +189,31 @@ public final class HubRoutes implements Route {
         }
     }
 
+    /** The Python client posts a form, and those for Rust and JavaScript post JSON. */
+    private static List<String> postedPaths(Exchange exchange) throws Refusal, IOException {
+        String body = exchange.readBody();
+        if (!body.stripLeading().startsWith("{")) {
+            if (exchange.header("Content-Type").orElse(FORM).startsWith(FORM))
+                return Exchange.formValues(body, "paths").toList();
+            throw noPaths();
+        }
+        try {
+            JsonNode paths = JSON.readTree(body).path("paths");
+            List<JsonNode> values = paths.isArray() ? paths.valueStream().toList() : List.of(paths);
+            if (!values.stream().allMatch(JsonNode::isString)) throw noPaths();
+            return values.stream().map(JsonNode::stringValue).toList();
+        } catch (JacksonException e) {
+            throw noPaths();
+        }
+    }
+
+    private static Refusal noPaths() {
+        return new Refusal(
+                400,
+                "the body has no list of paths",
+                "post a URL-encoded form, or JSON such as {\"paths\": [\"config.json\"]}");
+    }
+
     private void sendFile(Exchange exchange, HubRequest request)
             throws NotFoundException, AgentException, IOException, InterruptedException {
         Revision revision = revisions.resolve(request);
@@ -171,8 +221,15 @@ public final class HubRoutes implements Route {
             Optional<TreeEntry.File> file = Listing.file(tree, revision, request.path());
             // With this header on a miss, a client records for ever that the commit has no such file.
             if (file.isPresent() || !revision.lacksFiles()) exchange.setHeader(COMMIT_HEADER, revision.sha());
-            tree.send(exchange, file.orElseThrow(() -> NotFoundException.ofEntry(request, revision)));
+            if (file.isEmpty()) throw NotFoundException.ofEntry(request, revision);
+            tree.send(exchange, file.get(), lastModified(request, revision.version()));
         }
+    }
+
+    private Instant lastModified(HubRequest request, ArtifactVersion version) {
+        if (HubSource.isCommit(request.revision())) return version.time();
+        String id = request.id().toLowerCase(Locale.ROOT);
+        return times.of(String.join("/", request.type().plural(), id, request.revision()), version.tree());
     }
 
     private static void send(Exchange exchange, int status, Object body) throws IOException {

@@ -42,6 +42,9 @@ public final class GatewayCommand extends AgentCommand {
         if (printToken) {
             String token = GatewayFolder.open(home().storeFolder()).token();
             output().line(token);
+            if (!token.startsWith(GatewayFolder.TOKEN_PREFIX)) {
+                output().note("for llama.cpp, put " + GatewayFolder.TOKEN_PREFIX + " in front of this token");
+            }
             output().result(Map.of("token", token));
             return ExitStatus.OK;
         }
