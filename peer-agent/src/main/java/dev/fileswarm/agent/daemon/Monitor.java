@@ -94,8 +94,8 @@ record Monitor(
     public Map<String, String> treeDownloads() {
         Map<String, String> references = new HashMap<>();
         for (FetchRequest request : jobs.requests()) {
-            if (request.tree() != null)
-                references.put(request.target().toString(), request.tree().reference());
+            if (request instanceof FetchRequest.Tree wanted)
+                references.put(request.target().toString(), wanted.tree().reference());
         }
         return references;
     }

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchEstimate;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
@@ -97,13 +98,14 @@ record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes, 
     }
 
     @Override
-    public String index(FetchRequest request, AgentListener listener)
+    public String index(ArtifactVersion version, FetchOptions options, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> indexes.fetch(request, listener).toString());
+        return DiskProblems.explaining(
+                () -> indexes.fetch(version, options, listener).toString());
     }
 
     @Override
-    public FetchEstimate estimate(FetchRequest request, AgentListener listener)
+    public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> estimates.estimate(request, listener));
     }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.FetchEstimate;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
@@ -48,15 +49,17 @@ final class TreesApi implements TreesService {
             Endpoint.post("trees/untag", Tagging.class).returning(ArtifactVersion.class);
     private static final Endpoint<Removal, String> REMOVE =
             Endpoint.post("trees/remove", Removal.class).returning(String.class);
-    private static final Endpoint.Streaming<FetchRequest, AgentEvent, String> INDEX = Endpoint.post(
-                    "trees/index", FetchRequest.class)
+    private static final Endpoint.Streaming<IndexQuery, AgentEvent, String> INDEX = Endpoint.post(
+                    "trees/index", IndexQuery.class)
             .returning(String.class)
             .streaming(AgentEvent.class);
 
-    private static final Endpoint.Streaming<FetchRequest, AgentEvent, FetchEstimate> ESTIMATE = Endpoint.post(
-                    "trees/estimate", FetchRequest.class)
+    private static final Endpoint.Streaming<FetchRequest.Tree, AgentEvent, FetchEstimate> ESTIMATE = Endpoint.post(
+                    "trees/estimate", FetchRequest.Tree.class)
             .returning(FetchEstimate.class)
             .streaming(AgentEvent.class);
+
+    record IndexQuery(ArtifactVersion version, FetchOptions options) {}
 
     record VersionsQuery(String reference, int limit) {
         VersionsQuery {
@@ -105,7 +108,8 @@ final class TreesApi implements TreesService {
         routes.add(UNTAG, tagging -> trees.untag(tagging.reference(), tagging.tag()));
         routes.add(REMOVE, removal -> trees.remove(removal.reference(), removal.untag()));
         routes.addStreaming(ESTIMATE, (request, events, _) -> trees.estimate(request, events::accept));
-        routes.addStreaming(INDEX, (request, events, _) -> trees.index(request, events::accept));
+        routes.addStreaming(
+                INDEX, (request, events, _) -> trees.index(request.version(), request.options(), events::accept));
     }
 
     @Override
@@ -169,12 +173,14 @@ final class TreesApi implements TreesService {
     }
 
     @Override
-    public FetchEstimate estimate(FetchRequest request, AgentListener listener) throws AgentException, IOException {
+    public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException {
         return client.stream(ESTIMATE, request, listener::on);
     }
 
     @Override
-    public String index(FetchRequest request, AgentListener listener) throws AgentException, IOException {
-        return client.stream(INDEX, request, listener::on);
+    public String index(ArtifactVersion version, FetchOptions options, AgentListener listener)
+            throws AgentException, IOException {
+        return client.stream(INDEX, new IndexQuery(version, options), listener::on);
     }
 }

@@ -7,11 +7,10 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.SearchRequest;
-import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.tree.TreeDiff;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
@@ -126,9 +125,7 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
 
     private TreeIndex openIndex(String reference) throws AgentException, IOException, InterruptedException {
         ArtifactVersion version = agent.trees().resolve(reference).version();
-        FetchRequest request = new FetchRequest(
-                        version.body(), version.name(), "/", null, null, false, INDEX_TIMEOUT_SECONDS, null)
-                .ofTree(TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true));
-        return TreeIndex.open(Path.of(agent.trees().index(request, _ -> {})));
+        FetchOptions options = FetchOptions.givingUpAfter(INDEX_TIMEOUT_SECONDS);
+        return TreeIndex.open(Path.of(agent.trees().index(version, options, _ -> {})));
     }
 }

@@ -10,8 +10,10 @@ import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.service.Transports;
 import dev.fileswarm.agent.service.TreeRequest;
@@ -79,19 +81,22 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
     }
 
     private DownloadStatus beginFile(WantedFile wanted) throws AgentException, IOException {
-        return begin(request(wanted.content(), wanted.name(), wanted.folder(), wanted.force()));
+        return begin(new FetchRequest.File(
+                wanted.content(), target(wanted.name(), wanted.folder(), wanted.force()), FetchOptions.DEFAULT));
     }
 
     private DownloadStatus beginTree(WantedTree wanted) throws AgentException, IOException, InterruptedException {
         ArtifactVersion version = agent.trees().resolve(wanted.reference()).version();
         List<String> include = wanted.paths().stream().map(TreeListing::pattern).toList();
-        return begin(request(version.body(), version.name(), wanted.folder(), wanted.force())
-                .ofTree(TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false)));
+        return begin(new FetchRequest.Tree(
+                version.body(),
+                TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false),
+                target(version.name(), wanted.folder(), wanted.force()),
+                FetchOptions.DEFAULT));
     }
 
-    private FetchRequest request(String content, String name, String folder, boolean force)
-            throws AgentException, IOException {
-        return FetchRequest.offered(content, name, guard.folder(folder).toString(), force);
+    private FetchTarget target(String name, String folder, boolean force) throws AgentException, IOException {
+        return FetchTarget.ofForeignName(guard.folder(folder), name, force);
     }
 
     private DownloadStatus begin(FetchRequest request) throws AgentException, IOException {

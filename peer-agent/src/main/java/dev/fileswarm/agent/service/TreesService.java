@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Publishes and looks up artifacts. They are downloaded like files, by a {@link FetchRequest} with a tree. Thread-safe. */
+/** Publishes and looks up artifacts. They are downloaded like files, by a {@link FetchRequest.Tree}. Thread-safe. */
 @NullMarked
 public interface TreesService {
     /** Scans the path, publishes it unless it is unchanged, and serves it from now on. */
@@ -51,9 +51,10 @@ public interface TreesService {
     String remove(String reference, boolean untag) throws AgentException, IOException, InterruptedException;
 
     /** Works out what fetching the request's tree would do, without changing its target. */
-    FetchEstimate estimate(FetchRequest request, AgentListener listener)
+    FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
-    /** Fetches and validates the index of the request's tree, and returns its path on this machine. */
-    String index(FetchRequest request, AgentListener listener) throws AgentException, IOException, InterruptedException;
+    /** Fetches and validates the index of a version, and returns its path on this machine. */
+    String index(ArtifactVersion version, FetchOptions options, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
 }

@@ -5,8 +5,10 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.LeftFile;
@@ -124,8 +126,7 @@ final class KeptVersions {
             throws AgentException, IOException, InterruptedException {
         Version version = new Version(wanted.number(), wanted.tree(), wanted.body(), null, Condition.INCOMPLETE);
         if (wanted.files() == 1) {
-            FetchRequest request = request(wanted, version);
-            Path indexFile = downloader.run(listener -> trees.indexes().fetch(request, listener));
+            Path indexFile = downloader.run(listener -> trees.indexes().fetch(wanted, FetchOptions.DEFAULT, listener));
             try (TreeIndex index = TreeIndex.open(indexFile)) {
                 String file =
                         index.isSingleFile() ? index.files().iterator().next().path() : null;
@@ -174,16 +175,9 @@ final class KeptVersions {
         String basePath = base.map(other -> folder.rootOf(other).toString()).orElse(null);
         TreeRequest tree = TreeRequest.of(wanted, List.of(), List.of(), subscription.outsideLinks())
                 .withHardLinks(new TreeRequest.HardLinks(basePath));
-        FetchRequest request = new FetchRequest(
-                        wanted.body(),
-                        root.getFileName().toString(),
-                        Objects.requireNonNull(root.getParent()).toString(),
-                        null,
-                        null,
-                        /* force= */ true,
-                        null,
-                        null)
-                .ofTree(tree);
+        FetchTarget target = new FetchTarget(
+                Objects.requireNonNull(root.getParent()), root.getFileName().toString(), /* force= */ true);
+        FetchRequest request = new FetchRequest.Tree(wanted.body(), tree, target, FetchOptions.DEFAULT);
         try (VersionFiles recorded = base.isEmpty() ? null : filesOf(base.get())) {
             return basePath == null || recorded != null ? request : request.withReuse(List.of(basePath));
         }

@@ -8,8 +8,10 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.store.SmallDisk;
 import dev.fileswarm.agent.transfer.Await;
@@ -131,7 +133,8 @@ class DownloadObstaclesTest extends ProviderAndAgent {
     void a_folder_in_the_way_is_told_before_anything_is_fetched(boolean force) throws Exception {
         provider = open("provider");
         Files.createDirectory(into.resolve("film.mkv"));
-        wanted = new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, force, null, null);
+        wanted =
+                new FetchRequest.File(wanted.content(), new FetchTarget(into, "film.mkv", force), FetchOptions.DEFAULT);
 
         for (ThrowingCallable call : List.<ThrowingCallable>of(
                 () -> agent.fetch(wanted, NOBODY), () -> agent.downloads().begin(wanted))) {
@@ -152,7 +155,8 @@ class DownloadObstaclesTest extends ProviderAndAgent {
     void a_file_that_is_to_be_replaced_by_what_it_is_already_is_left_as_it_is() throws Exception {
         Path there = Files.copy(file, into.resolve("film.mkv"));
         Object before = Files.getAttribute(there, "unix:ino");
-        wanted = new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, true, 5L, null);
+        wanted = new FetchRequest.File(
+                wanted.content(), new FetchTarget(into, "film.mkv", true), FetchOptions.givingUpAfter(5));
 
         assertThat(agent.fetch(wanted, NOBODY).bytes()).as("fetched").isZero();
         agent.downloads().begin(wanted);
@@ -171,7 +175,9 @@ class DownloadObstaclesTest extends ProviderAndAgent {
         Path there = Files.copy(file, into.resolve("film.mkv"));
 
         agent.fetch(
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, true, 5L, null), NOBODY);
+                new FetchRequest.File(
+                        wanted.content(), new FetchTarget(into, "film.mkv", true), FetchOptions.givingUpAfter(5)),
+                NOBODY);
 
         assertThat(agent.downloads().list()).isEmpty();
         try (Stream<Path> all = Files.list(into)) {
@@ -267,8 +273,8 @@ class DownloadObstaclesTest extends ProviderAndAgent {
     void another_content_or_other_chunks_for_the_same_name_are_refused_while_one_is_fetched() throws Exception {
         fetch();
         Await.until(() -> agent.status().downloads() == 1);
-        FetchRequest chunk =
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), List.of(1), null, false, null, null);
+        FetchRequest chunk = new FetchRequest.Chunks(
+                wanted.content(), List.of(1), new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
 
         assertThatThrownBy(() -> agent.fetch(chunk, NOBODY))
                 .isInstanceOfSatisfying(
@@ -321,8 +327,8 @@ class DownloadObstaclesTest extends ProviderAndAgent {
         provider = open("provider");
         agent.fetch(wanted.pausedAfter(34), NOBODY);
         ContentId nobodys = new ContentId(wanted.contentId().root(), ChunkLayout.standard(10));
-        FetchRequest impatient =
-                new FetchRequest(nobodys.toString(), "film.mkv", into.toString(), null, null, false, 1L, null);
+        FetchRequest impatient = new FetchRequest.File(
+                nobodys.toString(), new FetchTarget(into, "film.mkv", false), FetchOptions.givingUpAfter(1));
 
         assertThatThrownBy(() -> agent.fetch(impatient, NOBODY)).isInstanceOf(AgentException.class);
 
@@ -332,7 +338,8 @@ class DownloadObstaclesTest extends ProviderAndAgent {
     }
 
     private FetchRequest chunk(int chunk) {
-        return new FetchRequest(wanted.content(), "film.mkv", into.toString(), List.of(chunk), null, false, null, null);
+        return new FetchRequest.Chunks(
+                wanted.content(), List.of(chunk), new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
     }
 
     private void deleteUnfinished() throws IOException {

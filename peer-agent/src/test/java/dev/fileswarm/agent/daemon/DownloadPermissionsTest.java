@@ -3,7 +3,9 @@ package dev.fileswarm.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.store.Umask;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +52,7 @@ class DownloadPermissionsTest extends ProviderAndAgent {
         Files.setPosixFilePermissions(
                 Files.writeString(wanted.target(), "old"), PosixFilePermissions.fromString(before));
         FetchRequest forced =
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, true, null, null);
+                new FetchRequest.File(wanted.content(), new FetchTarget(into, "film.mkv", true), FetchOptions.DEFAULT);
 
         agent.fetch(forced.withUmask(new Umask(0022)), NOBODY);
 

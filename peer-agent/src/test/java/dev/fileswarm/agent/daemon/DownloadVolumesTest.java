@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.store.FuseVolume;
 import dev.fileswarm.agent.store.Umask;
 import dev.fileswarm.agent.store.Volume;
@@ -18,15 +20,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class DownloadVolumesTest extends ProviderAndAgent {
     private FetchRequest request(Path target, List<Integer> chunks) {
-        return new FetchRequest(
+        return new FetchRequest.Chunks(
                         wanted.content(),
-                        target.getFileName().toString(),
-                        target.getParent().toString(),
                         chunks,
-                        null,
-                        false,
-                        20L,
-                        null)
+                        new FetchTarget(target.getParent(), target.getFileName().toString(), false),
+                        FetchOptions.givingUpAfter(20))
                 .withUmask(new Umask(0077));
     }
 

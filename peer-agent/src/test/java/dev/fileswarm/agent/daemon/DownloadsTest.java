@@ -9,8 +9,10 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.transfer.Await;
@@ -63,8 +65,11 @@ class DownloadsTest extends ProviderAndAgent {
 
     @Test
     void a_download_that_runs_goes_on_after_a_restart_with_what_was_asked() throws Exception {
-        wanted = new FetchRequest(
-                wanted.content(), "film.mkv", into.toString(), List.of(1), "provider", false, null, null);
+        wanted = new FetchRequest.Chunks(
+                wanted.content(),
+                List.of(1),
+                new FetchTarget(into, "film.mkv", false),
+                FetchOptions.of("provider", null, null));
         agent.downloads().begin(wanted);
 
         restart();
@@ -81,7 +86,8 @@ class DownloadsTest extends ProviderAndAgent {
             throws Exception {
         provider = open("provider");
         agent.fetch(
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), List.of(1), null, false, null, null),
+                new FetchRequest.Chunks(
+                        wanted.content(), List.of(1), new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT),
                 NOBODY);
         assertThat(now().state()).isEqualTo(DownloadStatus.PARTIAL);
         restart();
@@ -127,7 +133,8 @@ class DownloadsTest extends ProviderAndAgent {
 
     @Test
     void a_paused_download_asks_for_nothing_stays_paused_over_a_restart_and_goes_on_when_resumed() throws Exception {
-        wanted = new FetchRequest(wanted.content(), "film.mkv", into.toString(), List.of(0), null, false, null, null);
+        wanted = new FetchRequest.Chunks(
+                wanted.content(), List.of(0), new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
         provider = open("provider");
         agent.fetch(wanted, NOBODY); // something came, so there is something to keep
         provider.close();
@@ -162,8 +169,8 @@ class DownloadsTest extends ProviderAndAgent {
 
     @Test
     void cancelling_ends_the_call_of_whoever_waits_and_keeps_what_came() throws Exception {
-        FetchRequest first =
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), List.of(2), null, false, null, null);
+        FetchRequest first = new FetchRequest.Chunks(
+                wanted.content(), List.of(2), new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
         provider = open("provider");
         agent.fetch(first, NOBODY);
         provider.close();
@@ -200,8 +207,8 @@ class DownloadsTest extends ProviderAndAgent {
         agent.downloads().begin(wanted);
         if (isPaused) agent.downloads().pause(List.of());
         DownloadStatus before = now();
-        FetchRequest impatient =
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, false, 1L, null);
+        FetchRequest impatient = new FetchRequest.File(
+                wanted.content(), new FetchTarget(into, "film.mkv", false), FetchOptions.givingUpAfter(1));
 
         assertThat(fetch(impatient, NOBODY))
                 .failsWithin(Duration.ofSeconds(20))
@@ -251,8 +258,8 @@ class DownloadsTest extends ProviderAndAgent {
 
     @Test
     void cancelling_with_deletion_leaves_nothing() throws Exception {
-        FetchRequest first =
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), List.of(2), null, false, null, null);
+        FetchRequest first = new FetchRequest.Chunks(
+                wanted.content(), List.of(2), new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
         provider = open("provider");
         agent.fetch(first, NOBODY);
 
@@ -263,13 +270,13 @@ class DownloadsTest extends ProviderAndAgent {
 
     @Test
     void a_download_that_gave_up_is_told_as_that_with_what_came_also_when_no_agent_runs() throws Exception {
-        FetchRequest first =
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), List.of(2), null, false, null, null);
+        FetchRequest first = new FetchRequest.Chunks(
+                wanted.content(), List.of(2), new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
         provider = open("provider");
         agent.fetch(first, NOBODY);
         provider.close();
-        FetchRequest impatient =
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, false, 1L, null);
+        FetchRequest impatient = new FetchRequest.File(
+                wanted.content(), new FetchTarget(into, "film.mkv", false), FetchOptions.givingUpAfter(1));
         assertThatThrownBy(() -> agent.fetch(impatient, NOBODY)).isInstanceOf(AgentException.class);
         String problem = now().problem();
         agent.close();

@@ -3,7 +3,9 @@ package dev.fileswarm.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.Share;
@@ -71,7 +73,10 @@ class EqualFilesTest {
         Path into = Files.createDirectory(folder.resolve("into"));
         Agent ben = agents.agent("ben");
         Path partial = Path.of(ben.fetch(
-                        new FetchRequest(file.content(), "weights", into.toString(), null, null, false, 20L, null)
+                        new FetchRequest.File(
+                                        file.content(),
+                                        new FetchTarget(into, "weights", false),
+                                        FetchOptions.givingUpAfter(20))
                                 .pausedAfter(10),
                         TreeAgents.NOBODY)
                 .file());

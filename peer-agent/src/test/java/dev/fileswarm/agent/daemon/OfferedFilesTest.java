@@ -7,8 +7,10 @@ import dev.fileswarm.agent.offer.Sharing;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
 import dev.fileswarm.agent.service.NoticeLines;
@@ -48,8 +50,8 @@ class OfferedFilesTest extends ProviderAndAgent {
     void a_file_that_changed_is_told_of_as_a_notice_that_outlives_the_agent_until_it_is_read() throws Exception {
         provider = open("provider");
         Files.writeString(file, "something else");
-        FetchRequest impatient =
-                new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, false, 1L, null);
+        FetchRequest impatient = new FetchRequest.File(
+                wanted.content(), new FetchTarget(into, "film.mkv", false), FetchOptions.givingUpAfter(1));
 
         assertThatThrownBy(() -> agent.fetch(impatient, NOBODY)).isInstanceOf(AgentException.class);
 
@@ -97,7 +99,8 @@ class OfferedFilesTest extends ProviderAndAgent {
                 .anyMatch(event -> event instanceof AgentEvent.Note(String text)
                         && text.startsWith("provider is banned from this download")));
 
-        FetchRequest next = new FetchRequest(otherContent, "other.bin", into.toString(), null, null, false, 20L, null);
+        FetchRequest next = new FetchRequest.File(
+                otherContent, new FetchTarget(into, "other.bin", false), FetchOptions.givingUpAfter(20));
         assertThat(agent.fetch(next, NOBODY).complete()).isTrue();
         Await.until(() -> unshared(provider).size() == 1);
         assertThat(provider.shares()).extracting(Share::name).containsExactly("other.bin");
@@ -378,6 +381,7 @@ class OfferedFilesTest extends ProviderAndAgent {
     }
 
     private FetchRequest patient() {
-        return new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, false, 30L, null);
+        return new FetchRequest.File(
+                wanted.content(), new FetchTarget(into, "film.mkv", false), FetchOptions.givingUpAfter(30));
     }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.tracker.FakeTracker;
@@ -192,11 +194,13 @@ class PrivateTalksTest {
         String content = anna.agent.shares().getFirst().content();
         TestAgent.until("the announcement", () -> tracker.peer("anna").holdings.containsKey(content));
         anna.people().block("bob");
-        FetchRequest request = new FetchRequest(content, "b.bin", folder.toString(), null, null, false, 1L, null);
+        FetchRequest request =
+                new FetchRequest.File(content, new FetchTarget(folder, "b.bin", false), FetchOptions.givingUpAfter(1));
         assertThatThrownBy(() -> bob.agent.fetch(request, NOBODY)).isInstanceOf(AgentException.class);
 
         anna.people().unblock("bob");
-        FetchRequest patient = new FetchRequest(content, "b.bin", folder.toString(), null, null, false, 60L, null);
+        FetchRequest patient =
+                new FetchRequest.File(content, new FetchTarget(folder, "b.bin", false), FetchOptions.givingUpAfter(60));
         assertThat(bob.agent.fetch(patient, NOBODY).complete()).isTrue();
         assertThat(anna.await(Notice.ServeStarted.class)).isEqualTo(new Notice.ServeStarted("bob", "a.bin", content));
         assertThat(anna.await(Notice.ServeFinished.class).bytes()).isEqualTo(300_000);

@@ -8,8 +8,10 @@ import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.tracker.CallPolicy;
@@ -61,7 +63,7 @@ abstract class ProviderAndAgent {
         provider = open("provider");
         provider.offer(new OfferRequest(List.of(file.toString()), null, null, false, false), NOBODY);
         String content = provider.shares().getFirst().content();
-        wanted = new FetchRequest(content, "film.mkv", into.toString(), null, null, false, null, null);
+        wanted = new FetchRequest.File(content, new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
         provider.close();
         agent = open("agent");
         agent.goOn();
@@ -136,7 +138,8 @@ abstract class ProviderAndAgent {
     }
 
     FetchRequest impatient() {
-        return new FetchRequest(wanted.content(), "film.mkv", into.toString(), null, null, false, 5L, null);
+        return new FetchRequest.File(
+                wanted.content(), new FetchTarget(into, "film.mkv", false), FetchOptions.givingUpAfter(5));
     }
 
     /** As the file of a home keeps it, from one agent to the next. */

@@ -7,6 +7,7 @@ import static dev.fileswarm.agent.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.PeerShare;
@@ -127,7 +128,7 @@ class SharedTreesTest {
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
             Callable<String> fetchIndex = () -> {
                 AtomicBoolean isFirstEvent = new AtomicBoolean(true);
-                return ben.trees().index(request(version, target), _ -> {
+                return ben.trees().index(version, FetchOptions.givingUpAfter(20), _ -> {
                     if (isFirstEvent.getAndSet(false)) waiting.countDown();
                 });
             };
@@ -145,7 +146,7 @@ class SharedTreesTest {
     void an_unfinished_tree_is_served() throws Exception {
         ArtifactVersion version = agents.push(source, "model").version();
         agents.agent("ben").fetch(request(version, folder.resolve("bens")).pausedAfter(70), NOBODY);
-        agents.agent("carol").trees().index(request(version, target), NOBODY);
+        agents.agent("carol").trees().index(version, FetchOptions.givingUpAfter(20), NOBODY);
         agents.stop("anna");
 
         agents.agent("carol").fetch(request(version, target, false, List.of("a.bin")), NOBODY);

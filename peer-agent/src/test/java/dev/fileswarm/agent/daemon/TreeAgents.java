@@ -6,7 +6,9 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.TreeRequest;
@@ -74,22 +76,22 @@ public final class TreeAgents implements AutoCloseable {
         }
     }
 
-    static FetchRequest request(ArtifactVersion version, Path target) {
+    static FetchRequest.Tree request(ArtifactVersion version, Path target) {
         return request(version, target, false, List.of());
     }
 
     /** A request that gives up after 20 s without a source. */
-    static FetchRequest request(ArtifactVersion version, Path target, boolean force, List<String> include) {
-        return new FetchRequest(
-                        version.body(),
-                        target.getFileName().toString(),
-                        target.getParent().toString(),
-                        null,
-                        null,
-                        force,
-                        20L,
-                        null)
-                .ofTree(TreeRequest.of(version, include, List.of(), false));
+    static FetchRequest.Tree request(ArtifactVersion version, Path target, boolean force, List<String> include) {
+        return new FetchRequest.Tree(
+                version.body(),
+                TreeRequest.of(version, include, List.of(), false),
+                new FetchTarget(target.getParent(), target.getFileName().toString(), force),
+                FetchOptions.givingUpAfter(20));
+    }
+
+    static FetchRequest request(ArtifactVersion version, TreeRequest tree, Path target) {
+        FetchRequest plain = request(version, target);
+        return new FetchRequest.Tree(plain.content(), tree, plain.destination(), plain.options());
     }
 
     static AgentException failureOf(ThrowingCallable call) {

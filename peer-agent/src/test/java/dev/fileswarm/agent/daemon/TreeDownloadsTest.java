@@ -379,7 +379,7 @@ class TreeDownloadsTest {
         assertThat(failureOf(() -> ben.fetch(request(version, target), NOBODY)).code())
                 .isEqualTo("unsafe-link");
 
-        ben.fetch(request(version, target).ofTree(TreeRequest.of(version, List.of(), List.of(), true)), NOBODY);
+        ben.fetch(request(version, TreeRequest.of(version, List.of(), List.of(), true), target), NOBODY);
 
         assertOnlyTheTargetEqualsTheSource();
     }
@@ -437,7 +437,7 @@ class TreeDownloadsTest {
         TreeRequest understated =
                 new TreeRequest(real.tree(), "anna/small", 1, 10, 1, null, List.of(), List.of(), false, null);
 
-        assertThat(failureOf(() -> ben.fetch(request(real, target).ofTree(understated), NOBODY))
+        assertThat(failureOf(() -> ben.fetch(request(real, understated, target), NOBODY))
                         .code())
                 .isEqualTo("invalid-index");
     }

@@ -14,8 +14,10 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchEstimate;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.store.Folders;
@@ -361,8 +363,8 @@ class TreeUpdatesTest {
         ArtifactVersion second = push();
         ben.fetch(request(second, target).pausedAfter(70), NOBODY);
         Files.write(target.resolve("big.bin"), bytes(3 * MIB));
-        FetchRequest fromBen =
-                new FetchRequest(second.body(), "chunk", folder.toString(), List.of(0), "ben", false, 2L, null);
+        FetchRequest fromBen = new FetchRequest.Chunks(
+                second.body(), List.of(0), new FetchTarget(folder, "chunk", false), FetchOptions.of("ben", 2L, null));
         Await.until(() -> agents.chunksHeld("ben", second.body()) > 0);
         List<AgentEvent> events = new CopyOnWriteArrayList<>();
 
@@ -525,8 +527,9 @@ class TreeUpdatesTest {
         Await.until(() -> agents.chunksHeld("anna", id) > 0);
         List<AgentEvent> events = new CopyOnWriteArrayList<>();
 
-        FetchReport report =
-                ben.fetch(FetchRequest.offered(id, "tree", target.getParent().toString(), true), events::add);
+        FetchReport report = ben.fetch(
+                new FetchRequest.File(id, new FetchTarget(target.getParent(), "tree", true), FetchOptions.DEFAULT),
+                events::add);
 
         assertThat(target).hasBinaryContent(content);
         assertThat(report.bytes()).isEqualTo(32 * KIB);

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.Bound;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.WhyReport;
@@ -63,7 +65,10 @@ class WhyTest {
 
     private FetchRequest request(String content, String into, List<Integer> chunks) throws IOException {
         Path folderOfIt = Files.createDirectories(folder.resolve(into));
-        return new FetchRequest(content, "film.mkv", folderOfIt.toString(), chunks, null, false, null, null);
+        FetchTarget target = new FetchTarget(folderOfIt, "film.mkv", false);
+        return chunks == null
+                ? new FetchRequest.File(content, target, FetchOptions.DEFAULT)
+                : new FetchRequest.Chunks(content, chunks, target, FetchOptions.DEFAULT);
     }
 
     private WhyReport why() throws Exception {

@@ -9,8 +9,10 @@ import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.BroadcastReport;
 import dev.fileswarm.agent.service.DownloadsService;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
@@ -45,7 +47,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalApiTest {
     private static final AgentListener NOBODY = event -> {};
-    private static final FetchRequest REQUEST = new FetchRequest("id", "a.bin", "/tmp", null, null, false, null, null);
+    private static final FetchRequest REQUEST =
+            new FetchRequest.File("id", new FetchTarget("/tmp", "a.bin", false, null), FetchOptions.DEFAULT);
 
     @TempDir
     Path home;
@@ -165,7 +168,8 @@ class LocalApiTest {
     @Test
     @Timeout(60)
     void an_event_comes_out_at_once_and_not_with_the_result() throws Exception {
-        FetchRequest request = new FetchRequest("one-event", "a", "/", null, null, false, null, null);
+        FetchRequest request =
+                new FetchRequest.File("one-event", new FetchTarget("/", "a", false, null), FetchOptions.DEFAULT);
         client.fetch(request, event -> agent.wasHeard.countDown()); // the agent waits for that
         assertThat(agent.wasHeard.getCount()).isZero();
     }
@@ -174,7 +178,7 @@ class LocalApiTest {
     @ValueSource(strings = {"endless", "silent"})
     void a_call_is_interrupted_when_its_asker_hangs_up(String content) throws Exception {
         String body = StreamFormat.JSON.writeValueAsString(
-                new FetchRequest(content, "a", "/", null, null, false, null, null));
+                new FetchRequest.File(content, new FetchTarget("/", "a", false, null), FetchOptions.DEFAULT));
         try (Socket socket = new Socket("127.0.0.1", api.port())) {
             String head = "POST /api/fetches HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + address.token()
                     + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchEstimate;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
@@ -80,12 +81,12 @@ final class ScriptedTrees implements TreesService {
     }
 
     @Override
-    public FetchEstimate estimate(FetchRequest request, AgentListener listener) throws AgentException {
+    public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener) throws AgentException {
         throw notFound();
     }
 
     @Override
-    public String index(FetchRequest request, AgentListener listener) throws AgentException {
+    public String index(ArtifactVersion version, FetchOptions options, AgentListener listener) throws AgentException {
         throw notFound();
     }
 

@@ -10,9 +10,8 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.ResolvedVersion;
-import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -194,11 +193,9 @@ public final class ArtifactLookup {
             throws AgentException, IOException, InterruptedException {
         Indexed indexed = FetchingAgent.lookUp(invocation, agent -> {
             ArtifactVersion version = resolve(agent, reference);
-            FetchRequest request = new FetchRequest(
-                            version.body(), version.name(), "/", null, null, false, timeoutSeconds, null)
-                    .ofTree(TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true));
+            FetchOptions options = FetchOptions.of(null, timeoutSeconds, null);
             AgentReporter reporter = new AgentReporter(invocation.output());
-            return new Indexed(version, Path.of(agent.trees().index(request, reporter)));
+            return new Indexed(version, Path.of(agent.trees().index(version, options, reporter)));
         });
         invocation.output().progress("");
         return indexed;

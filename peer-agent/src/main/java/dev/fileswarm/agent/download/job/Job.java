@@ -137,11 +137,15 @@ final class Job {
 
     /** Whether a caller with this request can wait for this job instead of starting another. */
     boolean satisfies(FetchRequest other) {
-        return request.isWhole()
-                && other.isWhole()
-                && request.content().equals(other.content())
-                && Objects.equals(request.tree(), other.tree())
-                && Objects.equals(request.from(), other.from());
+        if (request.options().pauseAtPercent() != null || other.options().pauseAtPercent() != null) return false;
+        if (!request.sharesPartialData(other)
+                || !Objects.equals(request.options().from(), other.options().from())) return false;
+        return switch (request) {
+            case FetchRequest.File _ -> other instanceof FetchRequest.File;
+            case FetchRequest.Tree own ->
+                other instanceof FetchRequest.Tree wanted && own.tree().equals(wanted.tree());
+            case FetchRequest.Chunks _ -> false;
+        };
     }
 
     /** Whether the agent has to stay for this job. A disk that was already missing at start-up is not waited for. */
@@ -207,7 +211,8 @@ final class Job {
         return switch (outcome) {
             case JobOutcome.Completed(JobResult result) when result.isFinished() -> JobState.FINISHED;
             case JobOutcome _ when state == JobState.CANCELLING -> JobState.CANCELLED;
-            case JobOutcome.Completed _ -> request.firstPercent() == null ? JobState.PARTIAL : JobState.PAUSED;
+            case JobOutcome.Completed _ ->
+                request.options().pauseAtPercent() == null ? JobState.PARTIAL : JobState.PAUSED;
             case JobOutcome _ when state == JobState.STOPPING -> JobState.QUEUED;
             case JobOutcome.Failed failed
             when failed.isDiskFailure() && hasData && keepsAgentAlive() -> JobState.AWAITING_DISK;

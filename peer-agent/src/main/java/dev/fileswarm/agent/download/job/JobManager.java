@@ -119,7 +119,8 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         while (true) {
             JobTable.Claim claim = table.joinOrAdd(request);
             if (claim.isNew()) return worker(claim.job(), () -> {}).run(listener);
-            Optional<FetchReport> report = join(claim.job(), new Patience(request.patienceSeconds()), listener);
+            Optional<FetchReport> report =
+                    join(claim.job(), new Patience(request.options().idleTimeoutSeconds()), listener);
             if (report.isPresent()) return report.get();
         }
     }
@@ -151,7 +152,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         Admission admission = new Admission();
         Job job = startInBackground(request, admission);
         Optional<AgentException> refusal =
-                admission.await(request.tree() == null ? ADMISSION_TIMEOUT : TREE_ADMISSION_TIMEOUT);
+                admission.await(request instanceof FetchRequest.Tree ? TREE_ADMISSION_TIMEOUT : ADMISSION_TIMEOUT);
         if (refusal.isEmpty()) return status(job);
         if (!job.hasData()) table.withdraw(job);
         throw refusal.get();
@@ -169,7 +170,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         String name = job.request().fileName();
         try {
             // A file that makes progress has passed its checks. A tree is checked after its index has arrived.
-            AgentListener listener = job.request().tree() == null ? _ -> admission.admit() : _ -> {};
+            AgentListener listener = job.request() instanceof FetchRequest.Tree ? _ -> {} : _ -> admission.admit();
             worker(job, admission::admit).run(listener);
         } catch (AgentException e) {
             log.info("the download of {} stopped: {}", name, e.getMessage());
@@ -251,8 +252,9 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     /** Starts a job that fetches the rest of a job without a worker. */
     private Job replace(Job job) throws AgentException {
         FetchRequest request = job.request().pausedAfter(null);
-        return startInBackground(
-                job.state() == JobState.PARTIAL ? request.ofAllChunks() : request, Admission.unobserved());
+        if (job.state() == JobState.PARTIAL && request instanceof FetchRequest.Chunks)
+            request = new FetchRequest.File(request.content(), request.destination(), request.options());
+        return startInBackground(request, Admission.unobserved());
     }
 
     @Override

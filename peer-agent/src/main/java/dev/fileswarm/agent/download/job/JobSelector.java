@@ -3,7 +3,6 @@ package dev.fileswarm.agent.download.job;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.Spellings;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -38,9 +37,8 @@ final class JobSelector {
 
     /** Commands cannot tell {@code OWNER/NAME} from a relative path, and send it as an absolute one. */
     private static boolean isArtifact(FetchRequest request, String name) {
-        TreeRequest tree = request.tree();
-        return tree != null
-                && Stream.of(tree.artifact(), tree.reference())
+        return request instanceof FetchRequest.Tree wanted
+                && Stream.of(wanted.tree().artifact(), wanted.tree().reference())
                         .anyMatch(text -> name.equals(text) || name.endsWith("/" + text));
     }
 

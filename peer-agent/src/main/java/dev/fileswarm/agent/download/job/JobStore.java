@@ -45,7 +45,8 @@ final class JobStore {
         FetchRequest request = job.request().pausedAfter(null); // resuming fetches the rest
         FetchRequest plain = FetchRequest.whole(request.contentId(), request.folderPath(), request.fileName());
         Map<String, String> values = new HashMap<>();
-        if (!request.equals(plain)) values.put(key(REQUEST_KEY, request), JSON.writeValueAsString(request));
+        if (!request.equals(plain))
+            values.put(key(REQUEST_KEY, request), JSON.writeValueAsString(StoredRequest.of(request)));
         if (job.problem() != null) values.put(key(PROBLEM_KEY, request), job.problem());
         if (job.hasData()) values.put(key(DATA_KEY, request), request.content());
         List<String> absent = Stream.of(REQUEST_KEY, PROBLEM_KEY, DATA_KEY)
@@ -102,7 +103,7 @@ final class JobStore {
         String json = get(REQUEST_KEY, plain);
         if (json == null) return plain;
         try {
-            FetchRequest request = JSON.readValue(json, FetchRequest.class);
+            FetchRequest request = JSON.readValue(json, StoredRequest.class).toRequest();
             return request.content().equals(plain.content()) ? request : plain;
         } catch (JacksonException e) {
             return plain;

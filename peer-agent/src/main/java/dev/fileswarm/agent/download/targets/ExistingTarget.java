@@ -48,22 +48,23 @@ final class ExistingTarget {
                 "move it away, or choose another name (-o NAME) or folder (--into DIR)");
     }
 
-    static void requireEqual(TreeDownload download, TreeIndex index, HashProgress progress)
+    static void requireEqual(Path target, TreeDownload download, TreeIndex index, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
-        Optional<Difference> difference = firstDifference(download, index, progress);
+        Optional<Difference> difference = firstDifference(target, download, index, progress);
         if (difference.isEmpty()) return;
         throw new AgentException(
                 ErrorCode.FILE_EXISTS,
-                download.request().target() + " exists and differs from "
+                target + " exists and differs from "
                         + download.tree().reference() + " ("
                         + TreePaths.quote(difference.get().path()) + ": "
                         + difference.get().kind().description() + ")",
                 "choose another name (-o NAME) or folder (--into DIR), or add --force, which replaces the artifact's own files and deletes no others");
     }
 
-    private static Optional<Difference> firstDifference(TreeDownload download, TreeIndex index, HashProgress progress)
+    private static Optional<Difference> firstDifference(
+            Path target, TreeDownload download, TreeIndex index, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
-        Path target = download.request().target();
+
         if (!hasKindOf(index, target)) return Optional.of(new Difference(".", Difference.Kind.KIND));
         ScanOptions options = TreePublisher.scanOptions(List.of(), LinkPolicy.KEEP_OUTSIDE);
         try {

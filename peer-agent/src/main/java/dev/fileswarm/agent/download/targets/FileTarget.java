@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.HashingEvents;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.Permissions;
 import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.store.Umask;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.Optional;
@@ -62,7 +63,8 @@ final class FileTarget implements JobTarget {
     /** With {@code --force} an existing file is no error, but it may be the wanted one. Partial data takes precedence. */
     private Optional<JobResult> adoptInsteadOfReplacing(JobControl job, AgentListener listener)
             throws IOException, InterruptedException {
-        if (!request.force() || request.chunks() != null || UnfinishedFiles.isLeft(request)) return Optional.empty();
+        if (!request.destination().force() || request instanceof FetchRequest.Chunks || UnfinishedFiles.isLeft(request))
+            return Optional.empty();
         try {
             return adopt(job, listener);
         } catch (ClosedByInterruptException | StoreException e) {
@@ -95,8 +97,8 @@ final class FileTarget implements JobTarget {
                 similar.copyTo(part, plan.wanted(), new HashingEvents(request.fileName(), job.cancellable(listener)));
                 transfers.holdings().announce(request.contentId());
             }
-            DownloadSummary summary =
-                    transfers.run(plan, part, new DownloadTarget.ToFile(request.force()), job, listener);
+            DownloadSummary summary = transfers.run(
+                    plan, part, new DownloadTarget.ToFile(request.destination().force()), job, listener);
             FetchReport report = FetchReports.of(part, summary, foundBytes);
             boolean isFinished = summary.end() instanceof DownloadEnd.Finished;
             if (isFinished) unfinished.finished(part, request.fileName());
@@ -109,8 +111,9 @@ final class FileTarget implements JobTarget {
     /** Partial data may date from a command with another umask. */
     private void setPermissions(PartFile part) throws StoreException {
         try {
-            if (request.force() && Permissions.matchReplaced(part.partPath(), part.finalPath())) return;
-            if (request.umask() != null) request.umask().applyToFile(part.partPath(), /* isExecutable= */ false);
+            if (request.destination().force() && Permissions.matchReplaced(part.partPath(), part.finalPath())) return;
+            Umask umask = request.destination().umask();
+            if (umask != null) umask.applyToFile(part.partPath(), /* isExecutable= */ false);
         } catch (IOException e) {
             throw StoreException.of(e, "set the permissions of", part.partPath());
         }

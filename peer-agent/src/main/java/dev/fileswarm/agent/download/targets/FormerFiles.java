@@ -51,7 +51,7 @@ public final class FormerFiles {
     }
 
     private static String entryOf(FetchRequest request) {
-        return (request.tree() == null ? "" : TREE) + request.content();
+        return (request instanceof FetchRequest.Tree ? TREE : "") + request.content();
     }
 
     private void delete(String entry, FetchRequest next, AgentListener listener) {

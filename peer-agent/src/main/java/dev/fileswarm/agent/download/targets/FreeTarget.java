@@ -20,7 +20,7 @@ final class FreeTarget {
         try {
             SafeFileName.chosen(request.fileName());
             if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) throw isFolder(target);
-            if (request.force() || request.chunks() != null || isFree(target)) return;
+            if (request.destination().force() || request instanceof FetchRequest.Chunks || isFree(target)) return;
             if (request.left().hasItsName()) return;
         } catch (StoreException e) {
             throw DiskProblems.of(e);

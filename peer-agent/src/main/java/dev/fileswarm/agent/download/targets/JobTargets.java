@@ -32,15 +32,15 @@ public final class JobTargets {
 
     /** Fails if the request is malformed. */
     public void validate(FetchRequest request) throws AgentException {
-        if (request.tree() == null) Plans.content(request);
-        else TreeDownload.of(request);
+        if (request instanceof FetchRequest.Tree tree) TreeDownload.of(tree);
+        else Plans.content(request.content());
     }
 
     /** Returns the target of a valid request, without touching the disk. */
     public JobTarget of(FetchRequest request) {
-        return request.tree() == null
-                ? new FileTarget(request, unfinished, transfers)
-                : new TreeTarget(request, unfinished, transfers, indexes, seeder, heldTrees);
+        return request instanceof FetchRequest.Tree tree
+                ? new TreeTarget(tree, unfinished, transfers, indexes, seeder, heldTrees)
+                : new FileTarget(request, unfinished, transfers);
     }
 
     /** Returns the finished files that are served without being offered. */

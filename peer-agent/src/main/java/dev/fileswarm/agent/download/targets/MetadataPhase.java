@@ -1,12 +1,11 @@
 package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.download.engine.RunningDownload;
+import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.FetchRequest;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** A transfer of something other than a target's data: an index, a cut list or a manifest. */
 @NullMarked
@@ -29,14 +28,11 @@ final class MetadataPhase {
     }
 
     /** Reports a phase in which none of the target has arrived, so that a progress bar does not fill twice. */
-    static AgentListener of(FetchRequest request, AgentListener listener) {
+    static AgentListener of(String state, ContentId target, AgentListener listener) {
         return event -> {
-            if (event instanceof AgentEvent.Progress progress) listener.on(event(request, progress.waitingFor()));
+            if (event instanceof AgentEvent.Progress progress)
+                listener.on(new AgentEvent.Progress(
+                        state, 0, target.sizeBytes(), 0, null, List.of(), progress.waitingFor()));
         };
-    }
-
-    static AgentEvent event(FetchRequest request, @Nullable String waitingFor) {
-        String state = request.tree() == null ? "fetching-manifest" : "index";
-        return new AgentEvent.Progress(state, 0, request.contentId().sizeBytes(), 0, null, List.of(), waitingFor);
     }
 }

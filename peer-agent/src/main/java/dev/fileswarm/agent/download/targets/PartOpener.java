@@ -20,7 +20,7 @@ interface PartOpener {
     }
 
     static PartOpener ofFile(FetchRequest request) {
-        Umask umask = Objects.requireNonNullElse(request.umask(), Umask.NONE);
+        Umask umask = Objects.requireNonNullElse(request.destination().umask(), Umask.NONE);
         return checking ->
                 PartFile.open(request.folderPath(), request.fileName(), request.contentId(), checking, umask);
     }

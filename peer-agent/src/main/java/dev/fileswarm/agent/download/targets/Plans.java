@@ -7,9 +7,9 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.store.PartFile;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -17,29 +17,32 @@ import java.util.concurrent.ThreadLocalRandom;
 final class Plans {
     private Plans() {}
 
-    /** What is left to do for the request. */
+    /** What is left to do for the request of a file. */
     static DownloadPlan of(FetchRequest request, PartFile part) throws AgentException {
-        return firstShare(request, part, of(request, part.content()));
+        return of(request.options(), part, wanted(request));
     }
 
-    /** What is left to do for the request of a tree, whose selected files need these chunks. */
-    static DownloadPlan of(FetchRequest request, PartFile part, ChunkSet needed) throws AgentException {
-        return firstShare(request, part, of(request, part.content()).chunks(needed));
+    /** What is left to do to get these chunks. */
+    static DownloadPlan of(FetchOptions options, PartFile part, ChunkSet needed) {
+        Integer percent = options.pauseAtPercent();
+        return of(options, part.content())
+                .chunks(percent == null ? needed : FirstShare.of(needed, part.held(), percent));
     }
 
-    private static DownloadPlan firstShare(FetchRequest request, PartFile part, DownloadPlan plan) {
-        if (request.firstPercent() == null) return plan;
-        return plan.chunks(FirstShare.of(plan.wanted(), part.held(), request.firstPercent()));
+    static DownloadPlan of(FetchOptions options, ContentId content) {
+        DownloadPlan plan = DownloadPlan.whole(
+                        content, ThreadLocalRandom.current().nextLong())
+                .over(options.transport());
+        if (options.from() != null) plan = plan.onlyFrom(new PeerName(options.from()));
+        return options.idleTimeout().map(plan::patience).orElse(plan);
     }
 
-    static DownloadPlan of(FetchRequest request, ContentId content) throws AgentException {
-        DownloadPlan plan =
-                DownloadPlan.whole(content, ThreadLocalRandom.current().nextLong());
-        if (request.chunks() != null) plan = plan.chunks(chosen(request.chunks(), content));
-        if (request.from() != null) plan = plan.onlyFrom(new PeerName(request.from()));
-        if (request.patienceSeconds() != null) plan = plan.patience(Duration.ofSeconds(request.patienceSeconds()));
-        if (request.transport() != null) plan = plan.over(request.transport());
-        return plan;
+    /** The chunks that the request of a file asks for. */
+    static ChunkSet wanted(FetchRequest request) throws AgentException {
+        ContentId content = content(request.content());
+        return request instanceof FetchRequest.Chunks part
+                ? chosen(part.chunks(), content)
+                : ChunkSet.all(content.layout().chunkCount());
     }
 
     private static ChunkSet chosen(List<Integer> chunks, ContentId content) throws AgentException {
@@ -57,9 +60,9 @@ final class Plans {
         return chosen;
     }
 
-    static ContentId content(FetchRequest request) throws AgentException {
+    static ContentId content(String id) throws AgentException {
         try {
-            return ContentId.parse(request.content());
+            return ContentId.parse(id);
         } catch (IllegalArgumentException e) {
             throw new AgentException(ErrorCode.BAD_CONTENT_ID, e.getMessage(), "copy the whole id");
         }

@@ -49,9 +49,9 @@ final class SimilarFile {
     /** The files that a request names for reuse, directly or by their folder, and the file that it replaces. */
     static List<SimilarFile> of(FetchRequest request) {
         if (request.contentId().sizeBytes() < MIN_BYTES) return List.of();
-        Stream<Path> named = request.reusePaths().stream()
+        Stream<Path> named = request.options().reusePaths().stream()
                 .map(path -> Files.isDirectory(path) ? path.resolve(request.fileName()) : path);
-        return Stream.concat(named, request.force() ? Stream.of(request.target()) : Stream.empty())
+        return Stream.concat(named, request.destination().force() ? Stream.of(request.target()) : Stream.empty())
                 .filter(path -> Files.isRegularFile(path) && path.toFile().length() >= MIN_BYTES)
                 .map(SimilarFile::new)
                 .toList();

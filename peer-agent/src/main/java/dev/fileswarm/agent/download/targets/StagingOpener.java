@@ -9,7 +9,6 @@ import dev.fileswarm.agent.tree.TreeId;
 import dev.fileswarm.agent.tree.staging.StagedTree;
 import dev.fileswarm.agent.tree.staging.TreeSelection;
 import dev.fileswarm.agent.tree.staging.UntouchedFiles;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record StagingOpener(
-        FetchRequest request, TreeIndexes indexes, @Nullable UntouchedFiles untouched) implements PartOpener {
+        FetchRequest.Tree request,
+        TreeIndexes indexes,
+        @Nullable UntouchedFiles untouched) implements PartOpener {
     @Override
     public PartFile open(HashProgress checking) throws StoreException {
         TreeSelection selection = selection();
@@ -42,7 +43,7 @@ record StagingOpener(
     }
 
     private TreeSelection selection() {
-        TreeRequest tree = Objects.requireNonNull(request.tree());
+        TreeRequest tree = request.tree();
         return new TreeSelection(TreeId.parse(tree.id()), tree.include(), tree.exclude());
     }
 }

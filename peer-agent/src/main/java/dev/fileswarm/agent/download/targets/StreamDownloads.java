@@ -2,6 +2,7 @@ package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
+import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.FetchReport;
@@ -43,21 +44,22 @@ public final class StreamDownloads {
             throws AgentException, IOException, InterruptedException {
         running.incrementAndGet();
         try {
-            if (request.tree() != null) return streamTree(TreeDownload.of(request), out, listener);
-            return streamChunks(Plans.of(request, Plans.content(request)), out, _ -> listener);
+            if (request instanceof FetchRequest.Tree tree) return streamTree(tree, out, listener);
+            ChunkSet wanted = Plans.wanted(request);
+            return streamChunks(Plans.of(request.options(), request.contentId()).chunks(wanted), out, _ -> listener);
         } finally {
             running.decrementAndGet();
         }
     }
 
-    private FetchReport streamTree(TreeDownload download, OutputStream out, AgentListener listener)
+    private FetchReport streamTree(FetchRequest.Tree request, OutputStream out, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        FetchRequest request = download.request();
+        TreeDownload download = TreeDownload.of(request);
         try (TreeIndex index = indexes.open(download, JobControl.NONE, listener)) {
             download.requireAcceptable(index);
             FileProgress files = new FileProgress(index, download.filter());
-            DownloadPlan plan =
-                    Plans.of(request, index.body()).chunks(download.filter().chunksOf(index));
+            DownloadPlan plan = Plans.of(request.options(), index.body())
+                    .chunks(download.filter().chunksOf(index));
             Function<PartFile, AgentListener> counting = part -> files.addTo(listener, part);
             FetchReport report = index.isSingleFile()
                     ? streamChunks(plan, out, counting)

@@ -103,9 +103,15 @@ public final class Transfers {
     void fetchManifest(FetchRequest request, PartFile part, JobControl job, AgentListener listener)
             throws AgentException, StoreException, InterruptedException {
         if (ownChunks.provideManifest(part)) return;
-        DownloadPlan plan = Plans.of(request, part.content())
+        DownloadPlan plan = Plans.of(request.options(), part.content())
                 .chunks(ChunkSet.none(part.content().layout().chunkCount()));
-        run(plan, part, new DownloadTarget.InPlace(), MetadataPhase.of(job), MetadataPhase.of(request, listener));
+        String state = request instanceof FetchRequest.Tree ? "index" : "fetching-manifest";
+        run(
+                plan,
+                part,
+                new DownloadTarget.InPlace(),
+                MetadataPhase.of(job),
+                MetadataPhase.of(state, part.content(), listener));
     }
 
     /** If the caller is interrupted, this cancels the engine and waits until it has stopped writing. */

@@ -4,7 +4,9 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.service.TreeReport;
@@ -16,26 +18,30 @@ import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreePaths;
 import dev.fileswarm.agent.tree.reuse.CutList;
 import dev.fileswarm.agent.tree.staging.TreeSelection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** A request for a tree, with its text fields parsed. */
+/** The tree of a request, with its text fields parsed. Its destination is not part of this. */
 @NullMarked
-record TreeDownload(FetchRequest request, TreeRequest tree, TreeSelection selection, PathFilter filter) {
+record TreeDownload(
+        ContentId body, TreeRequest tree, FetchOptions options, TreeSelection selection, PathFilter filter) {
     /** Fails if the request is malformed. */
-    static TreeDownload of(FetchRequest request) throws AgentException {
-        Plans.content(request);
-        TreeRequest tree = request.tree();
-        if (tree == null || request.chunks() != null) {
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE,
-                    "the request needs a tree, and cannot name chunks",
-                    "select files with --include or --exclude");
-        }
+    static TreeDownload of(FetchRequest.Tree request) throws AgentException {
+        return of(request.content(), request.tree(), request.options());
+    }
+
+    /** All of a version. */
+    static TreeDownload of(ArtifactVersion version, FetchOptions options) throws AgentException {
+        return of(version.body(), TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true), options);
+    }
+
+    private static TreeDownload of(String bodyId, TreeRequest tree, FetchOptions options) throws AgentException {
+        ContentId body = Plans.content(bodyId);
         TreeSelection selection = new TreeSelection(parseId(tree.id()), tree.include(), tree.exclude());
         try {
-            return new TreeDownload(request, tree, selection, selection.filter());
+            return new TreeDownload(body, tree, options, selection, selection.filter());
         } catch (IllegalArgumentException e) {
             throw TreeProblems.badPattern(e);
         }
@@ -58,8 +64,7 @@ record TreeDownload(FetchRequest request, TreeRequest tree, TreeSelection select
         try {
             return Optional.ofNullable(tree.cuts())
                     .map(ContentId::parse)
-                    .filter(id -> id.sizeBytes()
-                            <= CutList.maxSizeBytes(request.contentId().sizeBytes()));
+                    .filter(id -> id.sizeBytes() <= CutList.maxSizeBytes(body.sizeBytes()));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -70,9 +75,7 @@ record TreeDownload(FetchRequest request, TreeRequest tree, TreeSelection select
     }
 
     boolean isDescribedBy(TreeIndex index) {
-        return index.body().equals(request.contentId())
-                && index.totalFileBytes() == tree.size()
-                && index.fileCount() == tree.files();
+        return index.body().equals(body) && index.totalFileBytes() == tree.size() && index.fileCount() == tree.files();
     }
 
     /** Fails if the patterns select nothing, or if a link leaves the tree and the receiver has not allowed that. */

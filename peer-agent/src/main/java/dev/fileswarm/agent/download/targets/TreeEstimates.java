@@ -20,12 +20,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
     /** Fails where the download would be refused. */
-    public FetchEstimate estimate(FetchRequest request, AgentListener listener)
+    public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(request);
         try (TreeIndex index = indexes.open(download, JobControl.NONE, listener);
-                TreeUpdate update =
-                        new TreeUpdate(download, index, heldTrees, new HashingEvents(request.fileName(), listener))) {
+                TreeUpdate update = new TreeUpdate(
+                        request, download, index, heldTrees, new HashingEvents(request.fileName(), listener))) {
             download.requireAcceptable(index);
             update.examineTarget();
             String target = request.target().toString();

@@ -9,8 +9,9 @@ import dev.fileswarm.agent.serve.PartFileSource;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
@@ -72,10 +74,10 @@ public final class TreeIndexes {
         return folder.resolve(id.toString());
     }
 
-    /** Fetches and validates the index of a request's tree, and returns its path. */
-    public Path fetch(FetchRequest request, AgentListener listener)
+    /** Fetches and validates the index of a version, and returns its path. */
+    public Path fetch(ArtifactVersion version, FetchOptions options, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        TreeDownload download = TreeDownload.of(request);
+        TreeDownload download = TreeDownload.of(version, options);
         open(download, JobControl.NONE, listener).close();
         return fileOf(download.id());
     }
@@ -93,7 +95,7 @@ public final class TreeIndexes {
             download.id().requireWithinLimits();
             owners.remember(download);
             Path file = fileOf(download.id());
-            ensureCached(download, Plans.of(download.request(), download.id().index()), file, job, listener, wireBytes);
+            ensureCached(download, Plans.of(download.options(), download.id().index()), file, job, listener, wireBytes);
             Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
             TreeIndex index = TreeIndex.open(file);
             if (download.isDescribedBy(index)) return index;
@@ -131,7 +133,14 @@ public final class TreeIndexes {
                         "to see what it waits for: fileswarm why");
             }
             job.cancellable(listener)
-                    .on(MetadataPhase.event(download.request(), "another download is fetching the index"));
+                    .on(new AgentEvent.Progress(
+                            "index",
+                            0,
+                            download.body().sizeBytes(),
+                            0,
+                            null,
+                            List.of(),
+                            "another download is fetching the index"));
             Thread.sleep(POLL_INTERVAL);
         }
     }
@@ -158,7 +167,7 @@ public final class TreeIndexes {
         if (content == null) return Optional.empty();
         Path file = fileOfCutList(content);
         try {
-            DownloadPlan plan = Plans.of(download.request(), content)
+            DownloadPlan plan = Plans.of(download.options(), content)
                     .patience(isNeeded ? NEEDED_CUT_LIST_TIMEOUT : SPARE_CUT_LIST_TIMEOUT);
             ensureCached(download, plan, file, job, listener, wireBytes);
             Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
@@ -186,7 +195,7 @@ public final class TreeIndexes {
                             part,
                             new DownloadTarget.ToFile(true),
                             MetadataPhase.of(job),
-                            MetadataPhase.of(download.request(), listener))
+                            MetadataPhase.of("index", download.body(), listener))
                     .wireBytes();
         }
     }

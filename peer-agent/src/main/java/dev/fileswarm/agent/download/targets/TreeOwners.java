@@ -18,7 +18,7 @@ public final class TreeOwners {
     synchronized void remember(TreeDownload download) {
         PeerName owner = download.owner();
         owners.putLast(download.id().index(), owner);
-        owners.putLast(download.request().contentId(), owner);
+        owners.putLast(download.body(), owner);
         download.cutList().ifPresent(cutList -> owners.putLast(cutList, owner));
         while (owners.size() > MAX_CONTENTS) owners.pollFirstEntry();
     }

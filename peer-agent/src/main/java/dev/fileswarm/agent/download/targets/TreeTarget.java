@@ -43,7 +43,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TreeTarget implements JobTarget {
-    private final FetchRequest request;
+    private final FetchRequest.Tree request;
     private final UnfinishedFiles unfinished;
     private final Transfers transfers;
     private final TreeIndexes indexes;
@@ -54,7 +54,7 @@ final class TreeTarget implements JobTarget {
     private final AtomicLong metadataWireBytes = new AtomicLong();
 
     TreeTarget(
-            FetchRequest request,
+            FetchRequest.Tree request,
             UnfinishedFiles unfinished,
             Transfers transfers,
             TreeIndexes indexes,
@@ -91,7 +91,7 @@ final class TreeTarget implements JobTarget {
         try (ContentsUnderWay.Place _ =
                         transfers.reserve(request.contentId(), request.target().toString());
                 TreeIndex index = indexes.open(download, job, listener, metadataWireBytes::addAndGet);
-                TreeUpdate update = new TreeUpdate(download, index, heldTrees, hashing(job, listener))) {
+                TreeUpdate update = new TreeUpdate(request, download, index, heldTrees, hashing(job, listener))) {
             download.requireAcceptable(index);
             update.examineTarget();
             TreeSeeder.Arrival arrival = new TreeSeeder.Arrival(
@@ -191,13 +191,13 @@ final class TreeTarget implements JobTarget {
                 transfers.holdings().announce(request.contentId());
             }
             DownloadSummary summary = transfers.run(
-                    Plans.of(request, part, needed),
+                    Plans.of(request.options(), part, needed),
                     part,
                     new DownloadTarget.InPlace(),
                     job,
                     files.addTo(listener, part));
             FetchReport report = FetchReports.of(part, summary, foundBytes);
-            if (request.firstPercent() != null && !part.isComplete()) return new JobResult(report, false);
+            if (request.options().pauseAtPercent() != null && !part.isComplete()) return new JobResult(report, false);
             isPlacing = true;
             place(part, needed, arrival, update, job);
             return delivered(report, download, files, arrival.index());
@@ -214,9 +214,10 @@ final class TreeTarget implements JobTarget {
             throws IOException, InterruptedException {
         StagedTree staged = (StagedTree) part.data();
         Manifest manifest = part.manifest().orElseThrow();
-        staged.complete(manifest, update.plan().orElse(null), request.umask(), (_, _) -> job.requireWanted());
+        staged.complete(
+                manifest, update.plan().orElse(null), request.destination().umask(), (_, _) -> job.requireWanted());
         update.beginReplacing();
-        part.finish(request.force(), needed);
+        part.finish(request.destination().force(), needed);
         // The tree is in place, so it gets its record even if the download was cancelled during the sync.
         boolean wasInterrupted = Thread.interrupted();
         try {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.download.targets;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeIndex;
@@ -35,6 +36,7 @@ final class TreeUpdate implements AutoCloseable {
         Optional<Path> fetch(boolean isNeeded) throws IOException, InterruptedException;
     }
 
+    private final FetchRequest request;
     private final TreeDownload download;
     private final TreeIndex index;
     private final HeldTrees heldTrees;
@@ -52,7 +54,9 @@ final class TreeUpdate implements AutoCloseable {
     private @Nullable LeasedCopy linkBase;
     private boolean isUpToDate;
 
-    TreeUpdate(TreeDownload download, TreeIndex index, HeldTrees heldTrees, HashProgress progress) {
+    TreeUpdate(
+            FetchRequest request, TreeDownload download, TreeIndex index, HeldTrees heldTrees, HashProgress progress) {
+        this.request = request;
         this.download = download;
         this.index = index;
         this.heldTrees = heldTrees;
@@ -61,8 +65,8 @@ final class TreeUpdate implements AutoCloseable {
 
     /** Compares an existing target with the tree, and fails if the download may not change it. Call this first. */
     void examineTarget() throws AgentException, IOException, InterruptedException {
-        Path target = download.request().target();
-        boolean force = download.request().force();
+        Path target = request.target();
+        boolean force = request.destination().force();
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             planLinks();
             return;
@@ -74,7 +78,7 @@ final class TreeUpdate implements AutoCloseable {
         former = recorded.filter(copy -> copy.index().isSingleFile() == index.isSingleFile())
                 .orElse(null);
         if (former == null && !force) {
-            ExistingTarget.requireEqual(download, index, progress);
+            ExistingTarget.requireEqual(target, download, index, progress);
             isUpToDate = true;
         } else if (hasRightKind) {
             if (former != null && !force) requireOneVersion(former.record());
@@ -109,7 +113,7 @@ final class TreeUpdate implements AutoCloseable {
         if (isSamePart || download.filter().selectsAll() || recorded.tree().equals(wanted.id())) return;
         throw new AgentException(
                 ErrorCode.FILE_EXISTS,
-                download.request().target() + " holds v" + recorded.version()
+                request.target() + " holds v" + recorded.version()
                         + ", and updating only this part would mix two versions",
                 "use the patterns of the earlier download or none, or choose another name (-o NAME)");
     }
@@ -145,7 +149,7 @@ final class TreeUpdate implements AutoCloseable {
 
     private KeptFiles kept() {
         if (links != null) return links.kept();
-        return plan == null ? KeptFiles.none(index, download.request().target()) : plan.kept();
+        return plan == null ? KeptFiles.none(index, request.target()) : plan.kept();
     }
 
     /** The map is valid until this object is closed. */
@@ -164,7 +168,7 @@ final class TreeUpdate implements AutoCloseable {
                 && held.getFirst().record().artifact().equals(download.tree().artifact())) {
             search.addChangedFilesOf(held.getFirst());
         }
-        search.searchPaths(download.request().reusePaths());
+        search.searchPaths(request.options().reusePaths());
         return search.finish(cutList.fetch(search.needsCutList()).orElse(null));
     }
 

@@ -43,7 +43,11 @@ public final class UnfinishedFiles implements AutoCloseable {
     /** Identifies the partial data of a download. */
     record Key(Path folder, String name, ContentId content, boolean isTree) {
         static Key of(FetchRequest request) {
-            return new Key(request.folderPath(), request.fileName(), request.contentId(), request.tree() != null);
+            return new Key(
+                    request.folderPath(),
+                    request.fileName(),
+                    request.contentId(),
+                    request instanceof FetchRequest.Tree);
         }
 
         LeftFile left() throws StoreException {

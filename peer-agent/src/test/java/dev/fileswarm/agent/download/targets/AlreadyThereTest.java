@@ -2,8 +2,10 @@ package dev.fileswarm.agent.download.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,7 +20,8 @@ class AlreadyThereTest {
     Path folder;
 
     private Optional<FetchReport> report() throws Exception {
-        FetchRequest request = new FetchRequest(CONTENT, "abc.txt", folder.toString(), null, null, false, null, null);
+        FetchRequest request =
+                new FetchRequest.File(CONTENT, new FetchTarget(folder, "abc.txt", false), FetchOptions.DEFAULT);
         return AlreadyThere.report(request, event -> {});
     }
 

@@ -15,7 +15,9 @@ import dev.fileswarm.agent.serve.Library;
 import dev.fileswarm.agent.serve.LibraryListener;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.SharedEntry;
@@ -201,8 +203,8 @@ class UnfinishedFilesTest {
     }
 
     private PartFile fetch() throws Exception {
-        FetchRequest request =
-                new FetchRequest(content.id().toString(), NAME, folder.toString(), null, null, false, null, null);
+        FetchRequest request = new FetchRequest.File(
+                content.id().toString(), new FetchTarget(folder, NAME, false), FetchOptions.DEFAULT);
         PartFile part = unfinished.open(request, PartOpener.ofFile(request), true, event -> {});
         BlockRun whole = content.wholeOf(new ChunkIndex(0));
         part.accept(whole, content.slice(whole));

@@ -21,7 +21,8 @@ record DryRun(FetchEstimate estimate) implements GetResult {
     /** A plain file is not examined: how much of it is reused shows only while it is downloaded. */
     static GetResult of(AgentService agent, FetchRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
-        if (request.tree() != null) return new DryRun(agent.trees().estimate(request, listener));
+        if (request instanceof FetchRequest.Tree tree)
+            return new DryRun(agent.trees().estimate(tree, listener));
         long sizeBytes = request.contentId().sizeBytes();
         return new DryRun(new FetchEstimate(request.target().toString(), sizeBytes, sizeBytes, 1, 0));
     }

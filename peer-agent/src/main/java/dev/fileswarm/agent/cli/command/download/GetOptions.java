@@ -11,7 +11,9 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.transfer.TransportChoice;
 import java.nio.file.Files;
@@ -87,18 +89,21 @@ final class GetOptions {
 
     /** Returns the request for an offered file. */
     FetchRequest request(ContentId content, Path folder, String name) {
-        List<Integer> numbers = chunks == null
-                ? null
-                : ChunkNumbers.parse(List.of(chunks), content).stream()
-                        .map(ChunkIndex::value)
-                        .toList();
-        return new FetchRequest(
-                content.toString(), name, folder.toString(), numbers, from, force, giveUpAfter, transport);
+        FetchTarget target = new FetchTarget(folder, name, force);
+        if (chunks == null) return new FetchRequest.File(content.toString(), target, fetchOptions());
+        List<Integer> numbers = ChunkNumbers.parse(List.of(chunks), content).stream()
+                .map(ChunkIndex::value)
+                .toList();
+        return new FetchRequest.Chunks(content.toString(), numbers, target, fetchOptions());
     }
 
     /** Returns the request for a version of an artifact. */
     FetchRequest request(ArtifactVersion version, Path folder, String name) {
-        return new FetchRequest(version.body(), name, folder.toString(), null, from, force, giveUpAfter, transport)
-                .ofTree(TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks));
+        TreeRequest tree = TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks);
+        return new FetchRequest.Tree(version.body(), tree, new FetchTarget(folder, name, force), fetchOptions());
+    }
+
+    private FetchOptions fetchOptions() {
+        return FetchOptions.of(from, giveUpAfter, transport);
     }
 }
