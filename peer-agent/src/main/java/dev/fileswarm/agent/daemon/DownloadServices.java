@@ -20,6 +20,7 @@ import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.People;
 import dev.fileswarm.agent.serve.Library;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.subscription.Subscriptions;
 import dev.fileswarm.agent.subscription.TreeAccess;
@@ -76,7 +77,13 @@ record DownloadServices(
         TreeSeeder seeder = new TreeSeeder(storage.trees());
         Artifacts artifacts = network.artifacts();
         Trees trees = new Trees(
-                new TreePublisher(storage.trees(), artifacts), artifacts, indexes, new TreeEstimates(indexes, held));
+                new TreePublisher(
+                        storage.trees(),
+                        artifacts,
+                        new ShrinkGuard(network.tracker().artifacts(), settings.name())),
+                artifacts,
+                indexes,
+                new TreeEstimates(indexes, held));
         StreamDownloads streams =
                 new StreamDownloads(transfers, indexes, settings.storeFolder().resolve("streams"));
 

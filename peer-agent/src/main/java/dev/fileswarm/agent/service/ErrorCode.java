@@ -41,6 +41,8 @@ public enum ErrorCode {
     /** A folder to push has a link that leaves it. */
     OUTSIDE_LINK("outside-link", Kind.FAILED),
     BROKEN_LINK("broken-link", Kind.FAILED),
+    /** A push would remove all files or all bytes of its tag's version. */
+    EMPTY_PUSH("empty-push", Kind.FAILED),
     TREE_TOO_LARGE("tree-too-large", Kind.FAILED),
 
     BAD_HUB_SETTING("bad-hub-setting", Kind.USAGE),

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.tree.scan.ScanSummary;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a push.
@@ -11,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param counter the counter of the tag's move, which identifies its rollout
  * @param bytesRead how much was hashed, as opposed to known from the previous push
  * @param servedFrom the pushed path, or the snapshot of it
+ * @param warning the finding of {@link ShrinkGuard#check}
  */
 @NullMarked
 public record PushReport(
@@ -20,4 +22,5 @@ public record PushReport(
         long counter,
         long bytesRead,
         ScanSummary summary,
-        String servedFrom) {}
+        String servedFrom,
+        @Nullable String warning) {}

@@ -16,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * @param rehash whether to read files even though they look unchanged
  * @param attributes signed with the version; an existing version is reused only if it has them all
  * @param move whether the folder itself becomes the snapshot, which saves a copy
+ * @param allowEmpty whether a source without data may replace a version that has some
  */
 @NullMarked
 public record PushRequest(
@@ -28,7 +29,8 @@ public record PushRequest(
         boolean rehash,
         Map<String, String> attributes,
         boolean move,
-        Strategy strategy) {
+        Strategy strategy,
+        boolean allowEmpty) {
     public PushRequest {
         if (path == null || name == null || message == null || links == null) {
             throw new IllegalArgumentException("a path, a name, a message and a link policy are needed");
@@ -50,7 +52,18 @@ public record PushRequest(
             boolean rehash,
             Map<String, String> attributes,
             boolean move) {
-        this(path, name, message, exclude, links, snapshot, rehash, attributes, move, Strategy.NONE);
+        this(
+                path,
+                name,
+                message,
+                exclude,
+                links,
+                snapshot,
+                rehash,
+                attributes,
+                move,
+                Strategy.NONE,
+                /* allowEmpty= */ false);
     }
 
     /** A push without attributes that leaves the path where it is. */
@@ -63,9 +76,5 @@ public record PushRequest(
             boolean snapshot,
             boolean rehash) {
         this(path, name, message, exclude, links, snapshot, rehash, Map.of(), /* move= */ false);
-    }
-
-    public PushRequest withStrategy(Strategy newStrategy) {
-        return new PushRequest(path, name, message, exclude, links, snapshot, rehash, attributes, move, newStrategy);
     }
 }

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * The result of one {@code stat} call.
  *
- * @param isExecutable whether the owner may execute it, the one permission that a tree records
+ * @param mode the type and permission bits
  */
-public record FileStatus(Kind kind, boolean isExecutable, long device, FileIdentity identity) {
+public record FileStatus(Kind kind, int mode, long device, FileIdentity identity) {
     private static final int S_IFMT = 0xf000;
     private static final int S_IFDIR = 0x4000;
     private static final int S_IFREG = 0x8000;
@@ -41,7 +41,12 @@ public record FileStatus(Kind kind, boolean isExecutable, long device, FileIdent
         };
         FileIdentity identity = new FileIdentity(
                 number(stat, "size"), nanos(stat, "lastModifiedTime"), nanos(stat, "ctime"), number(stat, "ino"));
-        return new FileStatus(kind, (mode & S_IXUSR) != 0, number(stat, "dev"), identity);
+        return new FileStatus(kind, mode, number(stat, "dev"), identity);
+    }
+
+    /** Whether the owner may execute it, the one permission that a tree records. */
+    public boolean isExecutable() {
+        return (mode & S_IXUSR) != 0;
     }
 
     /** Whether both describe the same inode. */

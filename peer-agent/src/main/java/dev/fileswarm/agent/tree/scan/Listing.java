@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -33,7 +34,10 @@ final class Listing implements FolderWalk.Visitor {
     private final FileIdentityTable identities;
     private final TimestampGuard timestamps = new TimestampGuard();
     private final Map<LeftOutReason, PathSample> leftOut = new EnumMap<>(LeftOutReason.class);
-    private PathSample likelySecrets = PathSample.NONE;
+    private final LikelySecrets secrets = new LikelySecrets();
+    /** The folders that lead to the current entry, outermost first. */
+    private final List<FileStatus> parents = new ArrayList<>();
+
     private int entryCount;
     private int linkCount;
     private long totalPathBytes;
@@ -57,8 +61,10 @@ final class Listing implements FolderWalk.Visitor {
         try (IndexWriter draft = new IndexWriter(draftFile, !source.isFolder())) {
             Listing listing = new Listing(source, options, draft, identities);
             if (source.isFolder()) {
+                listing.parents.add(source.status());
                 FolderWalk.walk(source, options, listing);
             } else {
+                listing.parents.add(FileStatus.of(source.root().resolveSibling(".")));
                 listing.entry(source.name(), source.root(), source.status());
             }
             draft.finish(PLACEHOLDER);
@@ -88,7 +94,8 @@ final class Listing implements FolderWalk.Visitor {
                 linkCount,
                 index.totalFileBytes(),
                 Collections.unmodifiableMap(leftOut),
-                likelySecrets,
+                secrets.credentials(),
+                secrets.restricted(),
                 index.collisions(/* byCase= */ true, /* byNormalization= */ true, PathSample.MAX_PATHS),
                 !outside.isEmpty());
     }
@@ -106,6 +113,10 @@ final class Listing implements FolderWalk.Visitor {
             case LINK -> addLink(path, location);
             case SPECIAL -> throw new IllegalArgumentException("a tree cannot hold " + location);
         }
+        int depth = 1 + (int) path.chars().filter(c -> c == '/').count();
+        parents.subList(depth, parents.size()).clear();
+        secrets.examine(path, location, status, parents.getLast());
+        if (status.kind() == FileStatus.Kind.FOLDER) parents.add(status);
     }
 
     @Override
@@ -130,7 +141,6 @@ final class Listing implements FolderWalk.Visitor {
         }
         identities.put(draft.addFile(path, status.isExecutable(), sizeBytes, PLACEHOLDER), status.identity());
         timestamps.note(status.identity());
-        if (sizeBytes > 0 && LikelySecrets.matches(path, location)) likelySecrets = likelySecrets.plus(path);
     }
 
     private void addLink(String path, Path location) throws IOException {

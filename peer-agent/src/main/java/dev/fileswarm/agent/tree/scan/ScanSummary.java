@@ -10,6 +10,7 @@ import java.util.Map;
  * @param folderCount without the root
  * @param leftOut only the reasons that occurred; a folder counts once, whatever it holds
  * @param likelySecrets files in the tree that look like credentials or private keys
+ * @param restricted other files and folders that fewer users may read than their parent folder
  * @param collisions up to {@value PathSample#MAX_PATHS} pairs of names that differ only by case or normalization
  * @param hasOutsideLinks whether receivers must allow links that leave the tree
  */
@@ -21,5 +22,10 @@ public record ScanSummary(
         long totalFileBytes,
         Map<LeftOutReason, PathSample> leftOut,
         PathSample likelySecrets,
+        PathSample restricted,
         List<NameCollision> collisions,
-        boolean hasOutsideLinks) {}
+        boolean hasOutsideLinks) {
+    public ScanSummary {
+        restricted = restricted == null ? PathSample.NONE : restricted; // an agent of release 0.2 does not send it
+    }
+}

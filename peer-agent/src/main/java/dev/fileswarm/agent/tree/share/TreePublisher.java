@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.LeftFile;
@@ -46,10 +47,12 @@ import org.jspecify.annotations.Nullable;
 public final class TreePublisher {
     private final TreeLibrary trees;
     private final Artifacts artifacts;
+    private final ShrinkGuard shrinkGuard;
 
-    public TreePublisher(TreeLibrary trees, Artifacts artifacts) {
+    public TreePublisher(TreeLibrary trees, Artifacts artifacts, ShrinkGuard shrinkGuard) {
         this.trees = trees;
         this.artifacts = artifacts;
+        this.shrinkGuard = shrinkGuard;
     }
 
     /** The options with which a push scans its source; dry runs and {@code verify} use them too. */
@@ -76,6 +79,8 @@ public final class TreePublisher {
             HashProgress progress = new HashingEvents(target.name().value(), listener);
             TreeMetadata previous = trees.metadataAt(source).orElse(null);
             ScanResult scan = TreeScanner.scan(source, options, folder.metadata(), previous, progress);
+            ScanSummary summary = scan.summary();
+            String warning = shrinkGuard.check(request, summary);
             ContentId cuts = writeCutList(source, folder, request.rehash() ? null : previous, progress);
             try (BlockHashFile blockHashes =
                     BlockHashFile.openReadOnly(folder.metadata().blockHashes())) {
@@ -86,7 +91,6 @@ public final class TreePublisher {
             Map<String, String> attributes = new HashMap<>(request.attributes());
             if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
             folder.sync(); // now, because subscribers look for a source as soon as the tag moves
-            ScanSummary summary = scan.summary();
             PublishedVersion published = artifacts.publish(
                     target,
                     scan.id().toString(),
@@ -107,7 +111,8 @@ public final class TreePublisher {
                     published.counter(),
                     scan.bytesRead(),
                     summary,
-                    servedFrom.toString());
+                    servedFrom.toString(),
+                    warning);
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         } finally {

@@ -57,17 +57,19 @@ export function PushDialog({ onClose }) {
   <//>`;
 }
 
-/** @param {{version: Version, created: boolean, summary: {likelySecrets: {count: number, paths: string[]}}}} report */
-function pushOutcome({ version, created, summary: { likelySecrets } }) {
+/** @param {{version: Version, created: boolean, warning: ?string, summary: Record<'likelySecrets' | 'restricted', {count: number, paths: string[]}>}} report */
+function pushOutcome({ version, created, warning, summary: { likelySecrets, restricted } }) {
+  const secretCount = likelySecrets.count + restricted.count;
   const reference = `${version.owner}/${version.name}:v${version.number}`;
   return html`
     <${Notice} tone="success" title=${created ? `Pushed ${reference}` : `Unchanged since ${reference}`}>
       ${count(version.files, 'file')}, ${size(version.size)}. Other machines get it with this command.
     <//>
     <${Command} text=${`fileswarm get ${reference}`} />
-    ${likelySecrets.count > 0 &&
-    html`<${Notice} tone="warning" title=${`${count(likelySecrets.count, 'file')} may hold secrets`}>
-      <span class="wrap">${likelySecrets.paths.join(', ')}. To take the version back, run <code>fileswarm rm --untag ${reference}</code>.</span>
+    ${warning && html`<${Notice} tone="warning"><span class="wrap">${warning}</span><//>`}
+    ${secretCount > 0 &&
+    html`<${Notice} tone="warning" title=${`${count(secretCount, 'file')} may hold secrets`}>
+      <span class="wrap">${[...likelySecrets.paths, ...restricted.paths].join(', ')}. To take the version back, run <code>fileswarm rm --untag ${reference}</code>.</span>
     <//>`}
   `;
 }

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -145,7 +146,8 @@ class TreeScannerTest extends ScanFixture {
                         new ListedEntry("a/b", FileStatus.Kind.FILE, 3),
                         new ListedEntry("c", FileStatus.Kind.LINK, 0));
         assertThat(summary)
-                .isEqualTo(new ScanSummary(false, 1, 1, 1, 3, Map.of(), PathSample.NONE, List.of(), false))
+                .isEqualTo(new ScanSummary(
+                        false, 1, 1, 1, 3, Map.of(), PathSample.NONE, PathSample.NONE, List.of(), false))
                 .isEqualTo(scan().summary());
     }
 
@@ -163,6 +165,45 @@ class TreeScannerTest extends ScanFixture {
 
         assertThat(scan().summary().likelySecrets().paths())
                 .containsExactly(".env", ".env.production", "id_ed25519", "server.pem");
+    }
+
+    @Test
+    void a_private_key_is_reported_under_any_name_but_code_that_parses_keys_is_not() throws Exception {
+        String header = "-----BEGIN OPENSSH PRIVATE KEY-----";
+        new TestTree()
+                .file("account.json", "{\"private_key\": \"" + header + "\\nb3Bl\"}")
+                .file("deploy", header + "\r\nb3Bl\r\n")
+                .file("parser.py", "START = b'" + header + "'\nLINE = '" + header + "\\n'\n")
+                .file("putty", "PuTTY-User-Key-File-3: ssh-ed25519\n")
+                .file("signing.asc", "-----BEGIN PGP PRIVATE KEY BLOCK-----\n\nlQ")
+                .writeFolder(source);
+
+        assertThat(scan().summary().likelySecrets().paths())
+                .containsExactly("account.json", "deploy", "putty", "signing.asc");
+    }
+
+    @Test
+    void entries_that_fewer_users_may_read_than_their_folder_are_reported() throws Exception {
+        new TestTree()
+                .folder("closed")
+                .file("closed/as-its-folder", "x")
+                .file("group-only", "x")
+                .folder("lost+found")
+                .file("open", "x")
+                .writeFolder(source);
+        Map<String, String> modes = Map.of(
+                "", "rwxr-xr-x",
+                "closed", "rwx------",
+                "closed/as-its-folder", "rw-------",
+                "group-only", "rw-r-----",
+                "lost+found", "rwx------",
+                "open", "r--r--r--");
+        for (Map.Entry<String, String> mode : modes.entrySet()) {
+            Files.setPosixFilePermissions(
+                    source.resolve(mode.getKey()), PosixFilePermissions.fromString(mode.getValue()));
+        }
+
+        assertThat(scan().summary().restricted().paths()).containsExactly("closed/", "group-only");
     }
 
     @Test

@@ -9,11 +9,14 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.tree.scan.LikelySecrets;
 import dev.fileswarm.agent.tree.scan.LinkPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,11 +82,18 @@ public final class OfferCommand extends Command {
 
     private OfferReport offer(AgentService agent, OfferRequest request)
             throws IOException, AgentException, InterruptedException {
-        if (!output().isForPerson()) return agent.offer(request, new AgentReporter(output()));
         // A user who chooses the chunks wants to see their numbers.
         OfferSummary summary = new OfferSummary(output(), verbose || chunks != null || chunkSize != null);
-        OfferReport report = agent.offer(request, summary);
-        summary.finish();
+        AgentListener printer = output().isForPerson() ? summary : new AgentReporter(output());
+        LikelySecrets secrets = new LikelySecrets();
+        OfferReport report = agent.offer(request, event -> {
+            printer.on(event);
+            if (event instanceof AgentEvent.Offered offered)
+                secrets.examine(Path.of(offered.share().path()));
+        });
+        if (output().isForPerson()) summary.finish();
+        PushLines.warnOfSecrets(
+                output(), secrets.credentials(), secrets.restricted(), "take them back with: fileswarm withdraw FILE");
         return report;
     }
 

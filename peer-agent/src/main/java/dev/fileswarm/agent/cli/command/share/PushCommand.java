@@ -15,11 +15,15 @@ import dev.fileswarm.agent.cli.output.TreeRows;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.ShrinkGuard;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.tree.scan.ListedEntry;
@@ -28,12 +32,16 @@ import dev.fileswarm.agent.tree.scan.ScanSummary;
 import dev.fileswarm.agent.tree.scan.TreeScanner;
 import dev.fileswarm.agent.tree.share.TreePublisher;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -98,6 +106,9 @@ public final class PushCommand extends Command {
     @Option(names = "--rehash", description = "Read every file, also those that look unchanged since the last push.")
     boolean rehash;
 
+    @Option(names = "--allow-empty", description = "Push even if PATH has no data and the tag's version has some.")
+    boolean allowEmpty;
+
     @Mixin
     StrategyOptions strategy = new StrategyOptions();
 
@@ -118,12 +129,23 @@ public final class PushCommand extends Command {
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
         ScanOptions options = TreePublisher.scanOptions(scan.exclude, links);
         PushRequest request = new PushRequest(
-                        source.toString(), target(source), message, scan.exclude, links, snapshot, rehash)
-                .withStrategy(strategy.strategy());
+                source.toString(),
+                target(source),
+                message,
+                scan.exclude,
+                links,
+                snapshot,
+                rehash,
+                Map.of(),
+                /* move= */ false,
+                strategy.strategy(),
+                allowEmpty);
         Goal goal = waiting.goal();
         if (dryRun) return list(request, options);
         limits.requireSense();
         limits.requireNoAgent(home());
+        // A running agent of release 0.2 does not refuse an empty push.
+        if (!allowEmpty && !hasData(source)) previewShrinkage(request, TreeScanner.dryRun(source, options, _ -> {}));
         PushReport report = push(this, request, limits);
         if (report.created()
                 && report.version().number() == 1
@@ -184,9 +206,11 @@ public final class PushCommand extends Command {
                 "give a name without a version number: fileswarm push PATH [OWNER/]NAME[:TAG]");
     }
 
-    private ExitStatus list(PushRequest request, ScanOptions options) throws IOException, InterruptedException {
+    private ExitStatus list(PushRequest request, ScanOptions options)
+            throws IOException, AgentException, InterruptedException {
         ScanSummary summary = TreeScanner.dryRun(Path.of(request.path()), options, this::print);
         PushLines.printFindings(output(), summary);
+        previewShrinkage(request, summary).ifPresent(output()::warn);
         output().done("would push " + request.name() + ": " + PushLines.totals(summary));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("dryRun", true);
@@ -194,6 +218,30 @@ public final class PushCommand extends Command {
         fields.putAll(PushLines.fields(summary));
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    /** Runs the agent's {@link ShrinkGuard} here, if the tracker can be asked: a dry run needs no tracker. */
+    private Optional<String> previewShrinkage(PushRequest request, ScanSummary summary)
+            throws IOException, AgentException {
+        Optional<PeerName> self = member().name();
+        if (self.isEmpty()) return Optional.empty();
+        SignedVersion current;
+        try {
+            current = member().read(tracker -> new ShrinkGuard(tracker.artifacts(), self.get()).current(request));
+        } catch (TrackerException | CommandFailure e) {
+            output().note("not compared with the tag's current version: " + e.getMessage());
+            return Optional.empty();
+        }
+        return Optional.ofNullable(ShrinkGuard.check(request, summary, current));
+    }
+
+    private static boolean hasData(Path source) throws IOException {
+        try (Stream<Path> files = Files.find(
+                source.toRealPath(), Integer.MAX_VALUE, (_, file) -> file.isRegularFile() && file.size() > 0)) {
+            return files.findAny().isPresent();
+        } catch (UncheckedIOException | AccessDeniedException e) {
+            return true; // the agent, which may run as another user, reports what it cannot read
+        }
     }
 
     private void print(ListedEntry entry) {

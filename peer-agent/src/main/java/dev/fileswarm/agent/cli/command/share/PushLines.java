@@ -33,6 +33,7 @@ final class PushLines {
         ScanSummary summary = report.summary();
         Reference.Tag tag = PushTarget.parse(request.name()).tag();
         printFindings(output, summary);
+        if (report.warning() != null) output.warn(report.warning());
         if (!request.snapshot()) {
             output.note("served from " + report.servedFrom()
                     + "; editing it makes this version unavailable from here (--snapshot serves a copy)");
@@ -98,16 +99,29 @@ final class PushLines {
         new TreeMap<>(summary.leftOut())
                 .forEach((reason, paths) -> output.note("left out " + Count.of(paths.count(), "path") + " ("
                         + reason.description() + "): " + names(paths)));
-        if (summary.likelySecrets().count() > 0) {
-            output.warn("likely secrets, which every member can read once pushed: " + names(summary.likelySecrets())
-                    + "; leave them out with --exclude or .fileswarmignore");
-        }
+        warnOfSecrets(
+                output,
+                summary.likelySecrets(),
+                summary.restricted(),
+                "leave them out with --exclude or .fileswarmignore");
         for (NameCollision collision :
                 summary.collisions().stream().limit(MAX_NAMED).toList()) {
             output.warn(TreePaths.quote(collision.first()) + " and " + TreePaths.quote(collision.second())
                     + " differ only by "
                     + (collision.kind() == NameCollision.Kind.CASE ? "case" : "Unicode normalization")
                     + "; receivers whose file system treats them as one name (such as macOS) will refuse this version");
+        }
+    }
+
+    static void warnOfSecrets(Output output, PathSample credentials, PathSample restricted, String advice) {
+        if (credentials.count() > 0) {
+            output.warn(
+                    "likely secrets, which every member can read once shared: " + names(credentials) + "; " + advice);
+        }
+        if (restricted.count() > 0) {
+            output.warn(
+                    "read access is restricted here, but every member can read these once shared, and their mode is not kept: "
+                            + names(restricted) + "; if they are secret, " + advice);
         }
     }
 

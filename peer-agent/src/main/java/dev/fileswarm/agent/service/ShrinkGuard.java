@@ -1,0 +1,84 @@
+package dev.fileswarm.agent.service;
+
+import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.tracker.ArtifactClient;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.tree.scan.ScanSummary;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a push with the version that its tag points to, because receivers delete what a new version lacks. An unmounted
+ * disk or a failed build must not empty every subscriber's folder. Verifies no signatures. Thread-safe.
+ */
+@NullMarked
+public final class ShrinkGuard {
+    private final ArtifactClient tracker;
+    private final PeerName self;
+
+    public ShrinkGuard(ArtifactClient tracker, PeerName self) {
+        this.tracker = tracker;
+        this.self = self;
+    }
+
+    /** The version that the request's tag points to, or null if the tag does not exist. */
+    public @Nullable SignedVersion current(PushRequest request) throws TrackerException {
+        PushTarget target = PushTarget.parse(request.name());
+        try {
+            return tracker.tag(Objects.requireNonNullElse(target.owner(), self), target.name(), target.tag())
+                    .version();
+        } catch (TrackerProblemException e) {
+            if (e.status() == 404) return null;
+            throw e;
+        }
+    }
+
+    /** Like {@link #check(PushRequest, ScanSummary, SignedVersion)}, with the current version from the tracker. */
+    public @Nullable String check(PushRequest request, ScanSummary scan) throws AgentException {
+        try {
+            return check(request, scan, current(request));
+        } catch (TrackerException e) {
+            throw TrackerProblems.of(e);
+        }
+    }
+
+    /**
+     * Refuses a push that would remove all files or all bytes of the current version.
+     *
+     * @return a warning if the push is empty or removes more than half of the files or bytes; otherwise null
+     */
+    public static @Nullable String check(PushRequest request, ScanSummary scan, @Nullable SignedVersion current)
+            throws AgentException {
+        boolean isEmpty = scan.totalFileBytes() == 0;
+        if (isEmpty && request.allowEmpty()) return null;
+        String emptiness = request.path() + emptiness(scan);
+        if (current == null || current.files() == 0) return isEmpty ? emptiness : null;
+        String former = ArtifactVersion.of(current).reference();
+        if (scan.fileCount() == 0 || (isEmpty && current.size() > 0)) {
+            throw new AgentException(
+                    ErrorCode.EMPTY_PUSH,
+                    emptiness + "; pushing it would delete the contents of " + former + " ("
+                            + Count.of(current.files(), "file") + ") on every receiver",
+                    "check the path, the exclusions and that the disk is mounted; to push it anyway, add --allow-empty");
+        }
+        if (2L * scan.fileCount() < current.files()) return shrank("files", scan.fileCount(), current.files(), former);
+        if (2 * scan.totalFileBytes() < current.size())
+            return shrank("bytes", scan.totalFileBytes(), current.size(), former);
+        return null;
+    }
+
+    private static String emptiness(ScanSummary scan) {
+        if (scan.isSingleFile()) return " is empty";
+        return (scan.fileCount() == 0 ? " has no files" : " has only empty files")
+                + (scan.leftOut().isEmpty() ? "" : " apart from those left out");
+    }
+
+    private static String shrank(String unit, long now, long before, String former) {
+        return "most " + unit + " are gone: " + former + " has " + before + ", and this version has " + now
+                + "; receivers delete what a version lacks";
+    }
+}

@@ -1,0 +1,148 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import static dev.fileswarm.agent.cli.AgentHomes.succeed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.cli.AgentHomes;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.localapi.LocalApiAddress;
+import dev.fileswarm.agent.tree.TestTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code push} and {@code offer} refuse or warn of. Each test has an artifact whose first version has three files. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(60)
+class PushGuardsTest {
+    private AgentHomes homes;
+    private CommandLineRunner anna;
+    private int count;
+    private String name;
+    private Path source;
+    private Path empty;
+
+    @BeforeAll
+    void start(@TempDir Path shared) throws IOException {
+        homes = new AgentHomes(shared);
+        anna = homes.online("anna");
+    }
+
+    @AfterAll
+    void stop() throws InterruptedException {
+        homes.stop();
+    }
+
+    @BeforeEach
+    void pushFirstVersion(@TempDir Path own) throws IOException {
+        name = "data" + count++;
+        source = new TestTree()
+                .file("a", name)
+                .file("b", name)
+                .file("large", name.repeat(100))
+                .writeFolder(own.resolve(name));
+        empty = Files.createDirectory(own.resolve("empty"));
+        succeed(anna, "push", source.toString());
+    }
+
+    private void assertRefused(CommandLineRunner home, String... arguments) {
+        var ran = home.run(arguments);
+        assertThat(ran.status()).as(ran.err()).isEqualTo(1);
+        assertThat(ran.err()).contains("anna/" + name + ":v1 (3 files)", "--allow-empty");
+        assertThat(anna.run("versions", "anna/" + name).out()).contains("v1").doesNotContain("v2");
+    }
+
+    @Test
+    void an_unmounted_folder_is_refused_also_in_a_dry_run_and_with_empty_placeholders() throws IOException {
+        assertRefused(anna, "push", empty.toString(), name);
+        assertRefused(anna, "push", empty.toString(), name, "--dry-run");
+
+        new TestTree().file("NOT_MOUNTED", "").folder("lost+found").writeFolder(empty);
+
+        assertRefused(anna, "push", empty.toString(), name);
+        var asJson = anna.run("push", empty.toString(), name, "--json");
+        assertThat(asJson.out() + asJson.err()).contains("\"empty-push\"");
+    }
+
+    @Test
+    void exclusions_that_leave_nothing_and_a_truncated_file_are_refused() throws IOException {
+        assertRefused(anna, "push", source.toString(), "--exclude", "*");
+        assertRefused(anna, "push", Files.createFile(empty.resolve("file")).toString(), name);
+    }
+
+    @Test
+    void a_writer_is_refused_before_any_agent_is_asked() throws IOException {
+        CommandLineRunner ben = homes.registered("ben");
+        succeed(anna, "writers", name, "add", "ben");
+
+        assertRefused(ben, "push", empty.toString(), "anna/" + name);
+        assertThat(ben.home().resolve(LocalApiAddress.FILE_NAME)).doesNotExist();
+    }
+
+    @Test
+    void each_tag_is_compared_with_its_own_version() {
+        succeed(anna, "tag", name + ":v1", "stable");
+        assertRefused(anna, "push", empty.toString(), name + ":stable");
+
+        var newTag = anna.run("push", empty.toString(), name + ":beta");
+
+        assertThat(newTag.status()).as(newTag.err()).isZero();
+        assertThat(newTag.err()).contains("warning: " + empty + " has no files");
+    }
+
+    @Test
+    void allow_empty_publishes_an_empty_version() {
+        var pushed = anna.run("push", empty.toString(), name, "--allow-empty");
+
+        assertThat(pushed.out()).startsWith("pushed anna/" + name + ":v2  0 files");
+        assertThat(pushed.err()).doesNotContain("warning");
+    }
+
+    @Test
+    void losing_most_files_or_most_bytes_is_warned_of() {
+        assertThat(anna.run("push", source.toString(), "--exclude", "a", "--dry-run")
+                        .err())
+                .isEqualTo("fileswarm: left out 1 path (matched by --exclude): a\n");
+        assertThat(anna.run("push", source.toString(), "--exclude", "?", "--dry-run")
+                        .err())
+                .contains("warning: most files are gone: anna/" + name + ":v1 has 3, and this version has 1");
+        assertThat(anna.run("push", source.toString(), "--exclude", "large").err())
+                .contains("warning: most bytes are gone");
+    }
+
+    @Test
+    void a_dry_run_needs_no_tracker(@TempDir Path folder) throws Exception {
+        AgentHomes others = new AgentHomes(folder);
+        CommandLineRunner carl = others.registered("carl");
+        others.stop();
+
+        var ran = carl.run("push", source.toString(), "--dry-run");
+
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(ran.err()).contains("not compared with the tag's current version");
+    }
+
+    @Test
+    void push_and_offer_warn_of_a_private_key_and_of_a_restricted_file() throws IOException {
+        Path key = Files.writeString(source.resolve("deploy"), "-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl\n");
+        Path notes = Files.writeString(source.resolve("notes"), name);
+        Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(notes, PosixFilePermissions.fromString("rw-------"));
+
+        for (var ran :
+                List.of(anna.run("push", source.toString()), anna.run("offer", key.toString(), notes.toString()))) {
+            assertThat(ran.err())
+                    .containsPattern("warning: likely secrets.*deploy")
+                    .containsPattern("warning: read access is restricted.*notes");
+        }
+    }
+}
