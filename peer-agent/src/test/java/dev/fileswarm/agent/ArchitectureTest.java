@@ -36,11 +36,12 @@ class ArchitectureTest {
             "tracker",
             "model");
 
-    /** The one list of who may use whom; {@code cli}, the composition root, may use all, and nobody uses it. All may use {@code text}. */
+    /** The one list of who may use whom; {@code cli}, the composition root, may use all, and nobody uses it. All may use {@code text} and {@code libc}. */
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
             Map.entry("model", Set.of()),
             Map.entry("time", Set.of()),
             Map.entry("text", Set.of()),
+            Map.entry("libc", Set.of()),
             Map.entry("hash", Set.of("model")),
             Map.entry("tree", Set.of("model", "hash")),
             Map.entry("tree.scan", Set.of("tree", "model", "hash")),
@@ -160,6 +161,8 @@ class ArchitectureTest {
                             "download.targets",
                             "tree.share",
                             "tree",
+                            "hash",
+                            "text",
                             "service",
                             "store",
                             "tracker",
@@ -278,7 +281,8 @@ class ArchitectureTest {
             for (Dependency dependency : origin.getDirectDependenciesFromSelf()) {
                 String from = packageOf(origin);
                 String to = packageOf(dependency.getTargetClass());
-                if (to == null || to.equals(from) || to.equals("text") || from.equals("cli")) continue;
+                if (to == null || to.equals(from) || Set.of("text", "libc").contains(to) || from.equals("cli"))
+                    continue;
                 if (!ARROWS.getOrDefault(from, Set.of()).contains(to))
                     forbidden.add(from + " -> " + to + ": " + dependency);
             }
