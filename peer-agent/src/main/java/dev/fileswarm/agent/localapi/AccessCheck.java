@@ -31,7 +31,7 @@ public final class AccessCheck {
                 || origin != null && !origin.equals("http://" + host)) {
             throw new ForbiddenResponse("the local API accepts requests from this machine only");
         }
-        boolean isOpenToAll = !context.path().startsWith(Endpoint.PREFIX)
+        boolean isOpenToAll = !context.path().startsWith(Routes.PREFIX)
                 || extensions.stream().anyMatch(extension -> extension.isPublic(context.path()));
         String shown = tokenOf(context);
         if (isOpenToAll || MessageDigest.isEqual(bytes(token), bytes(shown))) return;

@@ -16,7 +16,6 @@ public final class LocalApi implements AutoCloseable {
 
     private final Path addressFile;
     private final LocalApiAddress address;
-    private final Askers askers = new Askers();
     private final Javalin server;
 
     private LocalApi(AgentService service, Path addressFile, List<Extension> extensions) throws IOException {
@@ -30,16 +29,13 @@ public final class LocalApi implements AutoCloseable {
             config.http.compressionStrategy = CompressionStrategy.NONE;
             config.http.maxRequestSize = StreamFormat.MAX_BYTES;
             config.routes.before(access::check);
-            Routes routes = new Routes(config.routes, askers);
-            AgentApi.serve(
-                    routes,
-                    service,
-                    () -> askers.areThere() || extensions.stream().anyMatch(Extension::isInUse));
+            Routes routes = new Routes(config.routes, extensions);
+            routes.serve(AgentService.class, service);
             for (Extension extension : extensions) extension.addRoutes(routes);
         });
         server.start("127.0.0.1", 0);
         this.address = new LocalApiAddress(
-                server.port(), token, ProcessHandle.current().pid());
+                server.port(), token, ProcessHandle.current().pid(), LocalApiAddress.REVISION);
         address.write(addressFile);
     }
 

@@ -12,19 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Where the running agent's local API is, as it stands in a file of the home that only its owner can read.
  *
  * @param token what a request must show
  * @param pid the agent's process
+ * @param revision of the agent's local API; 0 up to release 0.2.0
  */
-public record LocalApiAddress(int port, String token, long pid) {
+public record LocalApiAddress(int port, String token, long pid, int revision) {
+    /** Raise it in a release that changes what a call takes, returns or guarantees. */
+    public static final int REVISION = 1;
+
     /** The file's name within a home. */
     public static final String FILE_NAME = "agent.json";
-
-    private static final JsonMapper JSON = new JsonMapper();
 
     /** Tokens of the agents that this process runs. */
     private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
@@ -39,7 +40,7 @@ public record LocalApiAddress(int port, String token, long pid) {
     public static Optional<LocalApiAddress> read(Path file) throws IOException {
         if (Files.isDirectory(file)) return Optional.empty(); // an agent that starts says that it is in the way
         try {
-            LocalApiAddress address = JSON.readValue(Files.readAllBytes(file), LocalApiAddress.class);
+            LocalApiAddress address = StreamFormat.JSON.readValue(Files.readAllBytes(file), LocalApiAddress.class);
             if (address == null || !address.isOfProcess()) return Optional.empty();
             // After a restart of the machine, another program soon has the number of an agent that was killed.
             boolean isLeft = !OWN.contains(address.token) && HomeLock.deleteIfLeft(file);
@@ -61,6 +62,6 @@ public record LocalApiAddress(int port, String token, long pid) {
 
     void write(Path file) throws IOException {
         OWN.add(token);
-        PrivateFiles.write(file, JSON.writeValueAsString(this) + "\n");
+        PrivateFiles.write(file, StreamFormat.JSON.writeValueAsString(this) + "\n");
     }
 }

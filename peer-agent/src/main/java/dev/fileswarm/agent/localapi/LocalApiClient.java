@@ -1,33 +1,38 @@
 package dev.fileswarm.agent.localapi;
 
-import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.ConnectException;
-import java.net.HttpURLConnection;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.net.Inet4Address;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
-/** The client side of the local API: calls an {@link Endpoint} of the agent that runs in another process. */
+/**
+ * The client side of the local API: implements a service interface by calling the agent that runs in another process.
+ *
+ * <p>It speaks HTTP/1.0 on a plain socket, because loading an HTTP library takes a command longer than its call.
+ */
 @NullMarked
 public final class LocalApiClient {
-    private static final StreamFormat.Events<AgentEvent> NO_EVENTS =
-            new StreamFormat.Events<>(AgentEvent.class, _ -> {});
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
-
-    /** How an agent answers what there is only in another version. */
-    private static final Set<Integer> NOT_KNOWN = Set.of(
-            HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_BAD_METHOD);
+    private static final int MAX_HEAD_CHARS = 8_192;
 
     private final LocalApiAddress address;
     private final Duration readTimeout;
@@ -45,66 +50,98 @@ public final class LocalApiClient {
 
     /** The whole API as the interface that an agent in this process has too. */
     public AgentService agent() {
-        return new AgentApi(this);
+        return service(AgentService.class);
     }
 
-    public <R> R call(Endpoint<NoBody, R> endpoint) throws AgentException, IOException {
-        return call(endpoint, NoBody.INSTANCE);
-    }
-
-    <Q, R> R call(Endpoint<Q, R> endpoint, Q request) throws AgentException, IOException {
-        return exchange(endpoint, request, NO_EVENTS, null);
-    }
-
-    <Q, E, R> R stream(Endpoint.Streaming<Q, E, R> streaming, Q request, Consumer<E> events)
-            throws AgentException, IOException {
-        return stream(streaming, request, events, null);
-    }
-
-    /** @param data receives the raw bytes; null if the endpoint sends none */
-    <Q, E, R> R stream(
-            Endpoint.Streaming<Q, E, R> streaming, Q request, Consumer<E> events, @Nullable OutputStream data)
-            throws AgentException, IOException {
-        return exchange(streaming.endpoint(), request, new StreamFormat.Events<>(streaming.event(), events), data);
-    }
-
-    private <Q, R> R exchange(
-            Endpoint<Q, R> endpoint, Q request, StreamFormat.Events<?> events, @Nullable OutputStream data)
-            throws AgentException, IOException {
-        URI uri = URI.create(address.origin() + endpoint.path());
-        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-        connection.setRequestMethod(endpoint.method().name());
-        connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-        connection.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
-        connection.setRequestProperty("Authorization", "Bearer " + address.token());
-        try {
-            if (endpoint.method() == Endpoint.Method.POST) {
-                connection.setDoOutput(true);
-                connection.setRequestProperty("Content-Type", "application/json");
-                Object body = request instanceof NoBody ? null : request;
-                connection.getOutputStream().write(StreamFormat.JSON.writeValueAsBytes(body));
+    /** Returns the client of an interface that the agent serves. Its default methods run in this process. */
+    public <S> S service(Class<S> type) {
+        return Call.proxy(type, (proxy, method, arguments) -> {
+            if (method.isDefault()) return InvocationHandler.invokeDefault(proxy, method, arguments);
+            Call call = new Call(method);
+            if (call.returnsService()) return service(method.getReturnType());
+            try {
+                return exchange(call, arguments);
+            } catch (IOException e) {
+                boolean isInterruptible = List.of(method.getExceptionTypes()).contains(InterruptedException.class);
+                if (isInterruptible && Thread.interrupted()) throw new InterruptedException().initCause(e);
+                throw e;
             }
-            int status = statusOf(connection);
-            if (NOT_KNOWN.contains(status)) throw StreamFormat.otherVersion("it does not know " + endpoint.name());
-            if (status != HttpURLConnection.HTTP_OK) {
-                throw new IOException("the running agent refused: status " + status);
-            }
-            try (DataInputStream in = new DataInputStream(new BufferedInputStream(connection.getInputStream()))) {
-                return StreamFormat.read(in, endpoint.response(), events, data);
-            }
-        } finally {
-            connection.disconnect();
+        });
+    }
+
+    private @Nullable Object exchange(Call call, Object[] arguments)
+            throws AgentException, IOException, InterruptedException {
+        List<Object> values = new ArrayList<>();
+        List<Integer> positions = call.valuePositions();
+        for (int position : positions) {
+            // A tree keeps the name of a subtype, which an element of a list loses.
+            values.add(
+                    positions.size() == 1 ? arguments[position] : StreamFormat.JSON.valueToTree(arguments[position]));
+        }
+        byte[] body = values.isEmpty()
+                ? new byte[0]
+                : StreamFormat.JSON.writeValueAsBytes(values.size() == 1 ? values.getFirst() : values);
+        int data = List.of(call.method().getParameterTypes()).indexOf(OutputStream.class);
+
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(
+                    new InetSocketAddress(Inet4Address.ofLiteral("127.0.0.1"), address.port()), CONNECT_TIMEOUT_MILLIS);
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout(Math.toIntExact(readTimeout.toMillis()));
+            DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+            String status = send(call.route(), body, socket.getOutputStream(), in);
+            return switch (status) {
+                case "200" ->
+                    StreamFormat.read(
+                            in,
+                            call.method().getGenericReturnType(),
+                            event -> deliver(event, call, arguments),
+                            data < 0 ? null : (OutputStream) arguments[data]);
+                case "400", "404", "405" -> throw StreamFormat.otherVersion("it does not know " + call.name());
+                default -> throw new IOException("the running agent refused: status " + status);
+            };
         }
     }
 
-    /** The agent may have ended since it took the request; whether it took it at all, connecting has told. */
-    private static int statusOf(HttpURLConnection connection) throws IOException {
+    /** Sends a request, reads the head of the response, and returns its status code. */
+    private String send(Call.Route route, byte[] body, OutputStream out, InputStream in) throws IOException {
+        String request = route.verb() + " " + Routes.PREFIX + route.name() + " HTTP/1.0\r\nHost: 127.0.0.1\r\n"
+                + "Authorization: Bearer " + address.token() + "\r\nContent-Length: " + body.length + "\r\n\r\n";
         try {
-            return connection.getResponseCode();
-        } catch (ConnectException | SocketTimeoutException e) {
+            out.write(request.getBytes(StandardCharsets.UTF_8));
+            out.write(body);
+            StringBuilder head = new StringBuilder();
+            while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
+                int next = in.read();
+                if (next < 0 || head.length() > MAX_HEAD_CHARS) throw new EOFException();
+                head.append((char) next);
+            }
+            String[] words = head.toString().split(" ", 3);
+            return words.length < 3 ? "unknown" : words[1];
+        } catch (SocketTimeoutException e) {
             throw e;
-        } catch (IOException e) { // a request that could not be written whole is a plain one
+        } catch (IOException e) {
             throw new AgentEndedException("the agent exited before it answered; see its log", e);
+        }
+    }
+
+    /** Calls the listener's method that an event names. */
+    private static void deliver(byte[] json, Call call, Object[] arguments)
+            throws AgentException, IOException, InterruptedException {
+        JsonNode event = StreamFormat.JSON.readTree(json);
+        Class<?>[] types = call.method().getParameterTypes();
+        for (int position = 0; position < types.length; position++) {
+            if (!Call.isListener(types[position])) continue;
+            for (Method method : types[position].getMethods()) {
+                if (!method.getName().equals(event.path(0).asString())) continue;
+                Type[] parameters = method.getGenericParameterTypes();
+                Object[] values = new Object[parameters.length];
+                for (int i = 0; i < values.length; i++) {
+                    values[i] = StreamFormat.JSON.treeToValue(
+                            event.required(i + 1), StreamFormat.JSON.constructType(parameters[i]));
+                }
+                Call.invoke(arguments[position], method, values);
+            }
         }
     }
 }

@@ -6,10 +6,9 @@ import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HttpResponseException;
 import java.io.IOException;
-import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.eclipse.jetty.io.EofException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -22,16 +21,18 @@ public final class LocalCalls {
 
     /** A call that answers at once. */
     public interface ShortCall {
+        @Nullable
         Object make(Context context) throws AgentException, IOException, InterruptedException;
     }
 
     /** A call that tells events before it answers. */
-    interface LongCall<E> {
-        Object make(Consumer<E> events, StreamFormat.Writer writer)
+    interface LongCall {
+        @Nullable
+        Object make(Consumer<Object> events, StreamFormat.Writer writer)
                 throws AgentException, IOException, InterruptedException;
     }
 
-    private interface Call {
+    private interface Work {
         Object make() throws AgentException, IOException, InterruptedException;
     }
 
@@ -40,12 +41,12 @@ public final class LocalCalls {
     }
 
     /** Runs a call that tells how far it is; when the asker hangs up, the call is interrupted. */
-    static <E> void answerLong(Context context, Askers askers, LongCall<E> call) throws IOException {
+    static void answerLong(Context context, Askers askers, LongCall call) throws IOException {
         context.bodyAsBytes(); // what is left of it would look like a hang-up
         context.contentType(StreamFormat.CONTENT_TYPE);
         StreamFormat.Writer writer = writer(context);
         try (HangUpWatch watch = HangUpWatch.start(context, askers)) {
-            Consumer<E> events = event -> {
+            Consumer<Object> events = event -> {
                 try {
                     writer.event(event);
                 } catch (IOException e) {
@@ -58,18 +59,13 @@ public final class LocalCalls {
 
     /** What the asker wants; a body that is something else is the asker's fault. */
     public static <T> T body(Context context, Class<T> type) {
-        return body(context, JsonType.of(type));
-    }
-
-    static <T> T body(Context context, JsonType<T> type) {
         try {
-            T body = type.read(context.bodyAsBytes());
-            boolean hasGaps = body instanceof List<?> items && items.stream().anyMatch(Objects::isNull);
-            if (body != null && !hasGaps) return body;
+            T body = StreamFormat.JSON.readValue(context.bodyAsBytes(), type);
+            if (body != null) return body;
         } catch (JacksonException e) {
             LOG.debug("malformed request", e);
         }
-        throw new BadRequestResponse("the body is not a valid " + type);
+        throw new BadRequestResponse("the body is not a valid " + type.getSimpleName());
     }
 
     /** On the servlet's own stream: the framework's around it swallows every flush. */
@@ -77,7 +73,7 @@ public final class LocalCalls {
         return new StreamFormat.Writer(context.res().getOutputStream());
     }
 
-    private static void answer(StreamFormat.Writer writer, Call call) throws IOException {
+    private static void answer(StreamFormat.Writer writer, Work call) throws IOException {
         try {
             writer.result(call.make());
         } catch (AgentException e) {

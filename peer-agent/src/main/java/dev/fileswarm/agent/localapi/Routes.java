@@ -1,66 +1,48 @@
 package dev.fileswarm.agent.localapi;
 
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Handler;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/** The server side of the local API: binds each {@link Endpoint} to the code that implements it. */
+/** The routes of the local API's server. */
 @NullMarked
 public final class Routes {
+    /** Every path below this prefix needs a token, unless an extension exempts it. */
+    static final String PREFIX = "/api/";
+
     private final RoutesConfig http;
-    private final Askers askers;
+    private final Askers askers = new Askers();
+    private final ServiceRoutes services;
 
-    Routes(RoutesConfig http, Askers askers) {
+    Routes(RoutesConfig http, List<Extension> extensions) {
         this.http = http;
-        this.askers = askers;
+        this.services = new ServiceRoutes(
+                this, () -> askers.areThere() || extensions.stream().anyMatch(Extension::isInUse));
     }
 
-    /** Implements an endpoint without a request body. */
-    public interface Query<R> {
-        R call() throws AgentException, IOException, InterruptedException;
-    }
-
-    /** Implements an endpoint with a request and a response. */
-    public interface Operation<Q, R> {
-        R call(Q request) throws AgentException, IOException, InterruptedException;
-    }
-
-    /** Implements an endpoint that only reports success. */
-    public interface Action<Q> {
-        void run(Q request) throws AgentException, IOException, InterruptedException;
-    }
-
-    /** Implements a streaming endpoint. The calling thread is interrupted when the client disconnects. */
-    public interface StreamingOperation<Q, E, R> {
-        R call(Q request, Consumer<E> events, OutputStream data)
+    /** Implements a streaming route. The calling thread is interrupted when the client disconnects. */
+    public interface StreamingOperation<Q> {
+        Object call(Q request, Consumer<AgentEvent> events, OutputStream data)
                 throws AgentException, IOException, InterruptedException;
     }
 
-    public <R> void add(Endpoint<NoBody, R> endpoint, Query<R> query) {
-        bind(endpoint, LocalCalls.answer(_ -> query.call()));
+    /** Serves a public interface, which {@link LocalApiClient#service} then calls. */
+    public <S> void serve(Class<S> type, S service) {
+        services.serve(type, service);
     }
 
-    public <Q, R> void add(Endpoint<Q, R> endpoint, Operation<Q, R> operation) {
-        bind(endpoint, LocalCalls.answer(context -> operation.call(LocalCalls.body(context, endpoint.request()))));
-    }
-
-    <Q> void addAction(Endpoint<Q, Boolean> endpoint, Action<Q> action) {
-        add(endpoint, request -> {
-            action.run(request);
-            return true;
-        });
-    }
-
-    public <Q, E, R> void addStreaming(Endpoint.Streaming<Q, E, R> streaming, StreamingOperation<Q, E, R> operation) {
-        Endpoint<Q, R> endpoint = streaming.endpoint();
-        bind(endpoint, context -> {
-            Q request = LocalCalls.body(context, endpoint.request());
-            LocalCalls.<E>answerLong(
-                    context, askers, (events, writer) -> operation.call(request, events, writer.data()));
+    /** Adds a streaming route that has no Java client. */
+    public <Q> void addStreaming(String path, Class<Q> type, StreamingOperation<Q> operation) {
+        http.post(path, context -> {
+            Q request = LocalCalls.body(context, type);
+            LocalCalls.answerLong(
+                    context, askers, (events, writer) -> operation.call(request, events::accept, writer.data()));
         });
     }
 
@@ -69,10 +51,12 @@ public final class Routes {
         return http;
     }
 
-    private void bind(Endpoint<?, ?> endpoint, Handler handler) {
-        switch (endpoint.method()) {
-            case GET -> http.get(endpoint.path(), handler);
-            case POST -> http.post(endpoint.path(), handler);
-        }
+    Askers askers() {
+        return askers;
+    }
+
+    void add(Call.Route route, Handler handler) {
+        if (route.verb().equals("GET")) http.get(PREFIX + route.name(), handler);
+        else http.post(PREFIX + route.name(), handler);
     }
 }

@@ -7,8 +7,8 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.reflect.Type;
 import java.net.ProtocolException;
-import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,8 +34,10 @@ final class StreamFormat {
     private static final int RESULT = 3;
     private static final int FAILURE = 4;
 
-    /** Events of one kind, and who hears them. */
-    record Events<E>(Class<E> type, Consumer<E> listener) {}
+    /** Receives the JSON of each event. */
+    interface Events {
+        void on(byte[] json) throws AgentException, IOException, InterruptedException;
+    }
 
     /** A failure as it travels. */
     record Failure(AgentException.Kind kind, String code, String message, String advice) {
@@ -102,11 +104,10 @@ final class StreamFormat {
     /**
      * Reads a whole answer.
      *
-     * @param events what kind of events may come, and who hears them
      * @param data where data parts go; null where none are expected
      */
-    static <T, E> T read(DataInputStream in, JsonType<T> resultType, Events<E> events, OutputStream data)
-            throws IOException, AgentException {
+    static Object read(DataInputStream in, Type resultType, Events events, OutputStream data)
+            throws IOException, AgentException, InterruptedException {
         try {
             return readParts(in, resultType, events, data);
         } catch (JacksonException e) {
@@ -122,8 +123,8 @@ final class StreamFormat {
                 "run \"fileswarm stop\", then repeat the command");
     }
 
-    private static <T, E> T readParts(DataInputStream in, JsonType<T> resultType, Events<E> events, OutputStream data)
-            throws IOException, AgentException {
+    private static Object readParts(DataInputStream in, Type resultType, Events events, OutputStream data)
+            throws IOException, AgentException, InterruptedException {
         while (true) {
             int kind;
             byte[] bytes;
@@ -141,13 +142,13 @@ final class StreamFormat {
                 throw new AgentEndedException("the agent exited before it answered; see its log", e);
             }
             switch (kind) {
-                case EVENT -> events.listener.accept(JSON.readValue(bytes, events.type));
+                case EVENT -> events.on(bytes);
                 case DATA -> {
                     if (data == null) throw new IOException("unexpected data from the local agent");
                     data.write(bytes);
                 }
                 case RESULT -> {
-                    return resultType.read(bytes);
+                    return resultType == void.class ? null : JSON.readValue(bytes, JSON.constructType(resultType));
                 }
                 case FAILURE -> throw JSON.readValue(bytes, Failure.class).toException();
                 default -> throw otherVersion("a part of unknown kind " + kind);

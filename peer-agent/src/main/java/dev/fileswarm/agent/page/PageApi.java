@@ -1,8 +1,9 @@
 package dev.fileswarm.agent.page;
 
-import dev.fileswarm.agent.localapi.Endpoint;
+import dev.fileswarm.agent.localapi.LocalCalls;
 import dev.fileswarm.agent.localapi.Routes;
-import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import java.io.IOException;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,18 +22,30 @@ final class PageApi {
         this.paths = paths;
     }
 
+    interface Query {
+        Object call() throws AgentException, IOException, InterruptedException;
+    }
+
+    interface Operation<Q> {
+        Object call(Q request) throws AgentException, IOException, InterruptedException;
+    }
+
+    interface Action<Q> {
+        void run(Q request) throws AgentException, IOException, InterruptedException;
+    }
+
     /** Adds a GET route. */
-    void query(String name, Routes.Query<Object> query) {
-        routes.add(open(Endpoint.get("page/" + name)), query);
+    void query(String name, Query query) {
+        routes.http().get(open(name), LocalCalls.answer(_ -> query.call()));
     }
 
     /** Adds a POST route with a JSON request and response. */
-    <Q> void call(String name, Class<Q> request, Routes.Operation<Q, Object> operation) {
-        routes.add(open(Endpoint.post("page/" + name, request)), operation);
+    <Q> void call(String name, Class<Q> request, Operation<Q> operation) {
+        routes.http().post(open(name), LocalCalls.answer(context -> operation.call(LocalCalls.body(context, request))));
     }
 
     /** Adds a POST route that only reports success. */
-    <Q> void action(String name, Class<Q> request, Routes.Action<Q> action) {
+    <Q> void action(String name, Class<Q> request, Action<Q> action) {
         call(name, request, body -> {
             action.run(body);
             return true;
@@ -40,12 +53,13 @@ final class PageApi {
     }
 
     /** Adds a POST route that sends progress events, and is cancelled when the page disconnects. */
-    <Q> void stream(String name, Class<Q> request, Routes.StreamingOperation<Q, AgentEvent, Object> operation) {
-        routes.addStreaming(open(Endpoint.post("page/" + name, request)).streaming(AgentEvent.class), operation);
+    <Q> void stream(String name, Class<Q> request, Routes.StreamingOperation<Q> operation) {
+        routes.addStreaming(open(name), request, operation);
     }
 
-    private <Q> Endpoint<Q, Object> open(Endpoint<Q, Boolean> endpoint) {
-        paths.add(endpoint.path());
-        return endpoint.returning(Object.class);
+    private String open(String name) {
+        String path = "/api/page/" + name;
+        paths.add(path);
+        return path;
     }
 }

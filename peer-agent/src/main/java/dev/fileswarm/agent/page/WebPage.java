@@ -1,12 +1,10 @@
 package dev.fileswarm.agent.page;
 
 import dev.fileswarm.agent.localapi.AccessCheck;
-import dev.fileswarm.agent.localapi.Endpoint;
 import dev.fileswarm.agent.localapi.Extension;
 import dev.fileswarm.agent.localapi.LocalApiAddress;
 import dev.fileswarm.agent.localapi.LocalApiClient;
 import dev.fileswarm.agent.localapi.LocalCalls;
-import dev.fileswarm.agent.localapi.NoBody;
 import dev.fileswarm.agent.localapi.Routes;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentMonitor;
@@ -26,8 +24,11 @@ public final class WebPage implements Extension {
     /** Exchanges the code of a link for a session's token, so it needs no token itself. */
     private static final String SESSIONS = "/api/page/sessions";
 
-    private static final Endpoint<NoBody, String> NEW_LINK =
-            Endpoint.post("page/links").returning(String.class);
+    /** The page's calls for commands. */
+    public interface PageService {
+        /** Returns the code of a new link. */
+        String newLink() throws AgentException, IOException;
+    }
 
     private final AgentService agent;
     private final AgentMonitor monitor;
@@ -52,12 +53,13 @@ public final class WebPage implements Extension {
 
     /** Asks a running agent for a URL that opens the page once, within the next minutes. */
     public static String link(LocalApiAddress address) throws AgentException, IOException {
-        return address.origin() + "/#open=" + new LocalApiClient(address).call(NEW_LINK);
+        return address.origin() + "/#open="
+                + new LocalApiClient(address).service(PageService.class).newLink();
     }
 
     @Override
     public void addRoutes(Routes routes) {
-        routes.add(NEW_LINK, sessions::link);
+        routes.serve(PageService.class, sessions::link);
         routes.http().post(SESSIONS, LocalCalls.answer(this::openSession));
         PageFiles.add(routes.http());
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.Mutations;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.Share;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -17,7 +17,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Whatever comes to the local API, or from something that passes for it: an answer in words, and the next one is served. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 class LocalApiFuzzTest {
-    private static final int REQUESTS = 120;
+    private static final int REQUESTS = Boolean.getBoolean("fileswarm.test.long") ? 120 : 30;
 
     @TempDir
     Path home;
@@ -41,14 +43,19 @@ class LocalApiFuzzTest {
     @BeforeEach
     void start() throws IOException {
         Path file = home.resolve(LocalApiAddress.FILE_NAME);
-        api = LocalApi.start(new ScriptedAgent(), file);
+        Map<String, StubAgent.Answer> answers = new HashMap<>(Map.of("AgentService.shares", _ -> List.of()));
+        for (String call : List.of("status", "offer", "limit", "withdraw"))
+            answers.put("AgentService." + call, _ -> null);
+        answers.put("DownloadsService.cancel", _ -> null);
+        answers.put("PeopleService.markRead", _ -> null);
+        api = LocalApi.start(StubAgent.of(answers), file);
         address = LocalApiAddress.read(file).orElseThrow();
     }
 
     @AfterEach
     void anHonestCallIsStillAnswered() throws Exception {
         try {
-            assertThat(new LocalApiClient(address).agent().status().name()).isEqualTo("anna");
+            assertThat(new LocalApiClient(address).agent().shares()).isEmpty();
         } finally {
             api.close();
         }
@@ -58,19 +65,15 @@ class LocalApiFuzzTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "downloads/cancel;{\"files\":[\"a\"],\"delete\":true}",
-                "notices/read;[1,2]",
-                "trees/versions;{\"reference\":\"anna/model\",\"limit\":3}",
-                "trees/pushes;{\"path\":\"/a\",\"name\":\"a\",\"message\":\"\",\"exclude\":[],\"links\":\"FOLLOW\",\"snapshot\":true,\"rehash\":true}",
-                "offers;{\"paths\":[\"/a\"],\"chunks\":3,\"chunkSize\":null,\"sha1\":true,\"watch\":false}",
+                "DownloadsService.cancel;[[\"a\"],true]",
+                "PeopleService.markRead;[1,2]",
+                "AgentService.offer;{\"paths\":[\"/a\"],\"chunks\":3,\"chunkSize\":null,\"sha1\":true,\"watch\":false}",
                 "limits;{\"upBytesPerSecond\":100000,\"downBytesPerSecond\":null}",
-                "withdrawals;[\"a\",\"b\"]",
-                "fetches;{\"content\":\"id\",\"fileName\":\"a\",\"folder\":\"/tmp\",\"force\":false}",
-                "streams;{\"content\":\"id\",\"fileName\":\"a\",\"folder\":\"/tmp\",\"chunks\":[1],\"from\":\"bob\"}"
+                "AgentService.withdraw;[\"a\",\"b\"]"
             })
     void a_strange_body_is_taken_or_refused_as_the_askers_fault(String path, String good) throws IOException {
+        assertThat(status("POST", path, good.getBytes(StandardCharsets.UTF_8))).isEqualTo(200);
         Mutations.ofTexts(1, good, "null", "[]", "{}", "\"x\"").feed(REQUESTS, body -> {
-            if (new String(body, StandardCharsets.ISO_8859_1).contains("silent")) return;
             assertThat(status("POST", path, body)).isIn(200, 400);
         });
     }
@@ -99,7 +102,7 @@ class LocalApiFuzzTest {
         writer.event(new AgentEvent.Note("so"));
         writer.event(new AgentEvent.Progress("waiting", 1, 2, 3, null, List.of(), "x"));
         writer.data().write(new byte[] {1, 2, 3});
-        writer.result(ScriptedAgent.STREAM_REPORT);
+        writer.result(new Share("a.bin", "id", 12, 1, "/home/a.bin"));
         ByteArrayOutputStream failing = new ByteArrayOutputStream();
         new StreamFormat.Writer(failing)
                 .failure(new AgentException(AgentException.Kind.NO_PEERS, "no-source", "nobody", "wait"));
@@ -108,10 +111,10 @@ class LocalApiFuzzTest {
             try {
                 StreamFormat.read(
                         in,
-                        JsonType.of(FetchReport.class),
-                        new StreamFormat.Events<>(AgentEvent.class, event -> {}),
+                        Share.class,
+                        event -> StreamFormat.JSON.readValue(event, AgentEvent.class),
                         new ByteArrayOutputStream());
-            } catch (IOException | AgentException e) {
+            } catch (IOException | AgentException | InterruptedException e) {
                 assertThat(e.getMessage()).isNotNull();
             }
         });

@@ -126,6 +126,7 @@ public final class BackgroundAgent {
         Home home = invocation.home();
         PrivateFiles.createFolder(home.logFolder());
         ProcessBuilder builder = new ProcessBuilder(commandLine(invocation, name, limits));
+        builder.environment().putAll(invocation.surroundings().environment());
         builder.environment()
                 .merge(JAVA_OPTIONS, LOG_MORE, (given, more) -> more + " " + given); // what was given counts
         builder.directory(home.folder().toFile()); // or it would hold the one where the command was given

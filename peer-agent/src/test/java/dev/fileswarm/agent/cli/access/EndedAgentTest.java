@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.localapi.LocalApi;
-import dev.fileswarm.agent.localapi.ScriptedAgent;
+import dev.fileswarm.agent.localapi.LocalApiAddress;
+import dev.fileswarm.agent.localapi.StubAgent;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.transport.tcp.ClosedPort;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,8 +44,8 @@ class EndedAgentTest {
         lock = FileChannel.open(
                 fileswarm.home().resolve("agent.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         lock.lock();
-        String address = "{\"port\":%d,\"token\":\"x\",\"pid\":%d}"
-                .formatted(port, ProcessHandle.current().pid());
+        String address = "{\"port\":%d,\"token\":\"x\",\"pid\":%d,\"revision\":%d}"
+                .formatted(port, ProcessHandle.current().pid(), LocalApiAddress.REVISION);
         Files.writeString(fileswarm.home().resolve("agent.json"), address);
         return fileswarm;
     }
@@ -102,16 +102,14 @@ class EndedAgentTest {
         String id = "a".repeat(64) + "-8";
         FetchReport report = new FetchReport(id, "-", true, 1, 1, 8, 8, 0, 0.5, 7, List.of(), null);
         AtomicInteger calls = new AtomicInteger();
-        InvocationHandler stream = (agent, method, arguments) -> {
-            if (!method.getName().equals("stream")) return method.invoke(new ScriptedAgent(), arguments);
+        StubAgent.Answer stream = arguments -> {
             OutputStream out = (OutputStream) arguments[1];
             out.write("begin".getBytes(StandardCharsets.UTF_8));
             if (calls.incrementAndGet() == 1) throw new InterruptedException("the agent ends");
             out.write("end".getBytes(StandardCharsets.UTF_8));
             return report;
         };
-        AgentService service = (AgentService) Proxy.newProxyInstance(
-                AgentService.class.getClassLoader(), new Class<?>[] {AgentService.class}, stream);
+        AgentService service = StubAgent.of(Map.of("AgentService.stream", stream));
         CommandLineRunner fileswarm = new CommandLineRunner(folder);
         Files.createDirectories(fileswarm.home());
         try (LocalApi _ = LocalApi.start(service, fileswarm.home().resolve("agent.json"))) {
@@ -120,7 +118,6 @@ class EndedAgentTest {
         assertThat(calls).hasValue(2);
     }
 
-    /** HttpURLConnection tries a second time. */
     private static void hangUp(ServerSocket agent, Runnable first) {
         try {
             while (true) {
