@@ -7,6 +7,8 @@ import dev.fileswarm.agent.tree.TreePaths;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.Response;
@@ -15,6 +17,11 @@ import okhttp3.Response;
 final class FileDownload {
     /** The first mismatch may be due to what an earlier run left, so the file is downloaded once more from its start. */
     private static final int MAX_VERIFICATIONS = 2;
+
+    /** The hub refuses a request for 50 GB or more, so a large file is requested in ranges. */
+    private static final long MAX_RANGE_BYTES = 4L << 30;
+
+    private static final Pattern CONTENT_RANGE = Pattern.compile("bytes ([0-9]{1,18})-([0-9]{1,18})/.*");
 
     private final HubHttp http;
     private final Retries retries;
@@ -45,30 +52,37 @@ final class FileDownload {
     }
 
     private boolean completeAndVerify() throws AgentException, IOException {
-        if (copy.sizeBytes() < file.size()) receiveRest();
+        while (copy.sizeBytes() < file.size()) receiveNextRange();
         return copy.verify();
     }
 
-    private void receiveRest() throws AgentException, IOException {
+    private void receiveNextRange() throws AgentException, IOException {
         long offset = copy.sizeBytes();
+        long lengthBytes = Math.min(MAX_RANGE_BYTES, file.size() - offset);
         Headers.Builder headers = new Headers.Builder().add("Accept-Encoding", "identity");
-        if (offset > 0) headers.add("Range", "bytes=" + offset + "-");
+        if (lengthBytes < file.size()) headers.add("Range", "bytes=" + offset + "-" + (offset + lengthBytes - 1));
         try (Response response = http.get(url, headers.build(), name)) {
-            if (response.code() != 206) {
-                copy.clear();
-            } else if (!String.valueOf(response.header("Content-Range")).startsWith("bytes " + offset + "-")) {
-                copy.clear();
-                throw new IOException("the server sent another range than the one requested");
-            }
-            receive(response.body().byteStream());
+            if (response.code() != 206) copy.clear();
+            receive(response.body().byteStream(), response.code() == 206 ? endOfRange(response) : file.size());
         }
     }
 
+    /** A server may send less than was requested, but it must start where the copy ends. */
+    private long endOfRange(Response response) throws IOException {
+        Matcher range = CONTENT_RANGE.matcher(String.valueOf(response.header("Content-Range")));
+        if (range.matches() && Long.parseLong(range.group(1)) == copy.sizeBytes()) {
+            long end = Math.min(file.size(), Long.parseLong(range.group(2)) + 1);
+            if (end > copy.sizeBytes()) return end;
+        }
+        copy.clear();
+        throw new IOException("the server sent another range than the one requested");
+    }
+
     /** Reads no further than the listed size, so that an endless answer cannot fill the disk. */
-    private void receive(InputStream body) throws IOException {
+    private void receive(InputStream body, long end) throws IOException {
         byte[] buffer = new byte[PartialFile.BUFFER_BYTES];
-        while (copy.sizeBytes() < file.size()) {
-            int count = body.read(buffer, 0, (int) Math.min(buffer.length, file.size() - copy.sizeBytes()));
+        while (copy.sizeBytes() < end) {
+            int count = body.read(buffer, 0, (int) Math.min(buffer.length, end - copy.sizeBytes()));
             if (count < 0) throw new EOFException("the answer ended early");
             copy.append(buffer, count);
             receivedBytes += count;

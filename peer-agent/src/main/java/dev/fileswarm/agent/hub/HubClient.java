@@ -43,7 +43,7 @@ public final class HubClient implements AutoCloseable {
     private record Page(JsonNode body, @Nullable HttpUrl next) {}
 
     /**
-     * Configures a client by {@code HF_ENDPOINT}, {@code HF_TOKEN}, and the proxy and certificate variables.
+     * Configures a client by {@code HF_ENDPOINT}, the {@linkplain HubToken user's token}, and the proxy and certificate variables.
      *
      * @param notes is told of each retry
      */
@@ -94,12 +94,13 @@ public final class HubClient implements AutoCloseable {
     }
 
     private HubFile parseFile(JsonNode entry, HubRepository repository) throws AgentException {
-        JsonNode content = entry.hasNonNull("lfs") ? entry.path("lfs") : entry;
+        boolean isLfs = entry.hasNonNull("lfs");
+        JsonNode content = isLfs ? entry.path("lfs") : entry;
         String oid = content.path("oid").stringValue("");
         if (oid.startsWith("*")) throw http.denied(repository.toString(), "the hub hides the hashes of its files");
         try {
             return new HubFile(
-                    entry.path("path").stringValue(""), content.path("size").longValue(-1), oid);
+                    entry.path("path").stringValue(""), content.path("size").longValue(-1), oid, isLfs);
         } catch (IllegalArgumentException e) {
             throw HubHttp.invalidAnswer(String.valueOf(e.getMessage()));
         }

@@ -18,16 +18,20 @@ import java.util.regex.Pattern;
  * A file of a commit. The hub's listing is untrusted, so no instance has a path that could leave its folder.
  *
  * @param size in bytes
- * @param oid the SHA-256 of a file in Git LFS, or the git blob SHA-1 of any other, in hex
+ * @param oid the SHA-256 of a file in Git LFS, or the git blob hash (SHA-1 or SHA-256) of any other, in hex
  */
-public record HubFile(String path, long size, String oid) {
+public record HubFile(String path, long size, String oid, boolean isLfs) {
     private static final int SHA1_DIGITS = 40;
     private static final long MAX_BYTES = 1L << 43;
     private static final Pattern OID = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
     private static final Pattern FORBIDDEN_IN_PATH = Pattern.compile("[\\p{Cc}\\p{Cs}\\\\]");
 
-    /** Refuses an unsafe path, an impossible size or a malformed hash, with an {@link IllegalArgumentException}. */
     public HubFile {
+        requireValid(path, size, oid);
+    }
+
+    /** Refuses an unsafe path, an impossible size or a malformed hash, with an {@link IllegalArgumentException}. */
+    static void requireValid(String path, long size, String oid) {
         if (!isSafe(path)) throw new IllegalArgumentException("the path " + TreePaths.quote(path) + " is not allowed");
         if (size < 0 || size > MAX_BYTES || !OID.matcher(oid).matches()) {
             throw new IllegalArgumentException(TreePaths.quote(path) + " has no valid size and hash");
@@ -49,10 +53,9 @@ public record HubFile(String path, long size, String oid) {
 
     /** Returns a digest that is ready for the file's first byte. */
     MessageDigest newDigest() {
-        if (oid.length() != SHA1_DIGITS) return digest("SHA-256");
-        MessageDigest blob = digest("SHA-1");
-        blob.update(("blob " + size + "\0").getBytes(StandardCharsets.US_ASCII));
-        return blob;
+        MessageDigest digest = digest(oid.length() == SHA1_DIGITS ? "SHA-1" : "SHA-256");
+        if (!isLfs) digest.update(("blob " + size + "\0").getBytes(StandardCharsets.US_ASCII));
+        return digest;
     }
 
     /** Finishes a digest from {@link #newDigest}, and compares it with the hub's hash. */

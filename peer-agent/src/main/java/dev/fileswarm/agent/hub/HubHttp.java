@@ -16,6 +16,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the hub and follows its redirects. Only the hub's own origin is given the token. Thread-safe. */
 final class HubHttp implements AutoCloseable {
@@ -25,22 +26,13 @@ final class HubHttp implements AutoCloseable {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
     private final HttpUrl endpoint;
-
-    /** Empty for none. */
-    private final String token;
-
+    private final @Nullable HubToken token;
     private final OkHttpClient client;
 
     HubHttp(Map<String, String> environment) throws AgentException {
         this.endpoint =
                 parseEndpoint(environment.getOrDefault("HF_ENDPOINT", "").strip());
-        this.token = environment.getOrDefault("HF_TOKEN", "").strip();
-        if (!token.matches("[!-~]*")) {
-            throw new AgentException(
-                    ErrorCode.BAD_HUB_SETTING,
-                    "HF_TOKEN contains spaces or characters that no token has",
-                    "copy the token again, or unset the variable");
-        }
+        this.token = HubToken.find(environment).orElse(null);
         ProxyVariables proxies = new ProxyVariables(environment);
         OkHttpClient.Builder builder = new OkHttpClient.Builder()
                 .protocols(List.of(Protocol.HTTP_1_1)) // so that parallel downloads have a connection each
@@ -81,7 +73,7 @@ final class HubHttp implements AutoCloseable {
             hasStayedOnHub &= isOnHub(url);
             Request.Builder request =
                     new Request.Builder().url(url).headers(headers).header("User-Agent", "fileswarm");
-            if (hasStayedOnHub && !token.isEmpty()) request.header("Authorization", "Bearer " + token);
+            if (hasStayedOnHub && token != null) request.header("Authorization", "Bearer " + token.value());
             Response response = send(request.build());
             if (response.isSuccessful()) return response;
             response.close();
@@ -111,7 +103,23 @@ final class HubHttp implements AutoCloseable {
                     ErrorCode.HUB_UNAVAILABLE,
                     "the certificate of " + request.url().host() + " is not trusted",
                     "if your network has its own certificate authority, name its PEM file in SSL_CERT_FILE");
+        } catch (IOException e) {
+            // OkHttp reports a proxy's answer to CONNECT only in the message.
+            String message = String.valueOf(e.getMessage());
+            if (message.equals("Failed to authenticate with proxy")) throw proxyNeedsPassword();
+            if (!message.matches("Unexpected response code for CONNECT: 40[135]")) throw e;
+            throw new AgentException(
+                    ErrorCode.HUB_DENIED,
+                    "the proxy refuses to connect to " + request.url().host(),
+                    "ask its operator to allow that host, or check the proxy variables");
         }
+    }
+
+    private static AgentException proxyNeedsPassword() {
+        return new AgentException(
+                ErrorCode.HUB_DENIED,
+                "the proxy demands a valid user name and password",
+                "put them into the proxy variable: http://USER:PASSWORD@HOST:PORT");
     }
 
     private AgentException refusal(Response response, String subject) {
@@ -125,11 +133,7 @@ final class HubHttp implements AutoCloseable {
                         ErrorCode.HUB_NOT_FOUND,
                         "cannot find " + subject + ": " + answer,
                         "check the name and the revision; a data set is named hf://datasets/ORG/REPO");
-            case 407 ->
-                new AgentException(
-                        ErrorCode.HUB_DENIED,
-                        "the proxy demands a valid user name and password",
-                        "put them into the proxy variable: http://USER:PASSWORD@HOST:PORT");
+            case 407 -> proxyNeedsPassword();
             default -> invalidAnswer(answer);
         };
     }
@@ -139,9 +143,10 @@ final class HubHttp implements AutoCloseable {
         return new AgentException(
                 ErrorCode.HUB_DENIED,
                 "no access to " + subject + ": " + reason,
-                token.isEmpty()
-                        ? "check the name; for a gated or private repository, set HF_TOKEN"
-                        : "check that HF_TOKEN is valid, and that its account has accepted the repository's terms");
+                token == null
+                        ? "check the name; for a gated or private repository, set HF_TOKEN or run: hf auth login"
+                        : "check that the token in " + token.source()
+                                + " is valid, and that its account has accepted the repository's terms");
     }
 
     static AgentException invalidAnswer(String reason) {

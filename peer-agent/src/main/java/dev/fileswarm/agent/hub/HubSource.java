@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public record HubSource(HubRepository repository, String revision) {
     public static final String DEFAULT_BRANCH = "main";
 
-    private static final Pattern COMMIT = Pattern.compile("[0-9a-fA-F]{40}");
+    private static final Pattern COMMIT = Pattern.compile("\\p{XDigit}{40}|\\p{XDigit}{64}");
 
     /** The characters and sequences that git allows in the name of a ref. */
     private static final Pattern REVISION = Pattern.compile("(?![./])(?!.*\\.\\.)[^\\p{C}\\p{Z}~^:?*\\[\\\\]{1,255}");
@@ -56,7 +56,7 @@ public record HubSource(HubRepository repository, String revision) {
         return REVISION.matcher(revision).matches();
     }
 
-    /** Whether the text is a full commit hash. */
+    /** Whether the text is a full commit hash, SHA-1 or SHA-256. */
     public static boolean isCommit(String text) {
         return COMMIT.matcher(text).matches();
     }

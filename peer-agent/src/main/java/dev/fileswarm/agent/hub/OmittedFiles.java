@@ -17,15 +17,25 @@ public final class OmittedFiles {
 
     private static final JsonMapper JSON = new JsonMapper();
 
+    /** The stored form of a file. */
+    public record Entry(String path, long size, String oid) {
+        public Entry {
+            HubFile.requireValid(path, size, oid);
+        }
+    }
+
     private OmittedFiles() {}
 
     static void write(Path root, List<HubFile> files) throws IOException {
-        Files.write(root.resolve(PATH), JSON.writeValueAsBytes(files));
+        List<Entry> entries = files.stream()
+                .map(file -> new Entry(file.path(), file.size(), file.oid()))
+                .toList();
+        Files.write(root.resolve(PATH), JSON.writeValueAsBytes(entries));
     }
 
-    public static List<HubFile> parse(byte[] json) throws IOException {
+    public static List<Entry> parse(byte[] json) throws IOException {
         try {
-            return List.of(JSON.readValue(json, HubFile[].class));
+            return List.of(JSON.readValue(json, Entry[].class));
         } catch (JacksonException e) {
             throw new IOException(PATH + " is damaged", e);
         }

@@ -98,7 +98,9 @@ class HubClientTest {
 
     @Test
     void a_file_outside_lfs_is_checked_against_the_hash_that_git_gives_it() throws Exception {
-        assertThat(list()).hasSize(3).contains(new HubFile("a #?%.txt", 6, "ce013625030ba8dba906f756967f9e9ca394464a"));
+        assertThat(list())
+                .hasSize(3)
+                .contains(new HubFile("a #?%.txt", 6, "ce013625030ba8dba906f756967f9e9ca394464a", false));
 
         assertThat(download("a #?%.txt")).isEqualTo(6);
         assertThat(target).hasContent("hello\n");
@@ -128,7 +130,66 @@ class HubClientTest {
         assertThat(download("w.bin")).isEqualTo(7);
 
         assertThat(target).hasContent(WEIGHTS);
-        assertThat(headers(hub.cdnRequests, "Range")).containsExactly("bytes=3-", "bytes=6-");
+        assertThat(headers(hub.cdnRequests, "Range")).containsExactly("bytes=3-9", "bytes=6-9");
+    }
+
+    @Test
+    void a_huge_file_is_requested_in_bounded_ranges_without_a_pause() throws Exception {
+        HubFile huge = new HubFile("w.bin", 300L << 30, "0".repeat(64), true);
+        hub.script(
+                "w.bin",
+                status(206, "Content-Range: bytes 0-2/" + huge.size())
+                        .newBuilder()
+                        .body("012")
+                        .build(),
+                status(404));
+
+        try (HubClient client = client()) {
+            assertFails("hub-not-found", () -> client.download(SOURCE.repository(), commit, huge, target, _ -> {}));
+        }
+
+        assertThat(headers(hub.cdnRequests, "Range")).containsExactly("bytes=0-4294967295", "bytes=3-4294967298");
+        assertThat(target).hasContent("012");
+        assertThat(delaySeconds).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HOME, '', .cache/huggingface/token",
+        "XDG_CACHE_HOME, '', huggingface/token",
+        "HF_HOME, '', token",
+        "HF_TOKEN_PATH, mine, mine"
+    })
+    void a_saved_token_is_sent_unless_it_is_overridden_or_disabled(String variable, String value, String path)
+            throws Exception {
+        Path file = folder.resolve(path);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "saved\n");
+        environment.put(variable, folder.resolve(value).toString());
+        hub.script("/revision/", status(403));
+
+        assertThat(assertFails("hub-denied", this::resolve).advice()).contains(file.toString());
+        environment.put("HF_TOKEN", "given");
+        resolve();
+        environment.putAll(Map.of("HF_TOKEN", "", "HF_HUB_DISABLE_IMPLICIT_TOKEN", "1"));
+        resolve();
+
+        assertThat(headers(hub.hubRequests, "Authorization")).containsExactly("Bearer saved", "Bearer given", null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"407, '', password", "407, me:wrong@, password", "403, '', refuses to connect"})
+    void a_proxy_that_refuses_a_tunnel_is_named_and_not_retried(int status, String user, String reason)
+            throws Exception {
+        try (MockWebServer proxy = new MockWebServer()) {
+            proxy.start(InetAddress.getLoopbackAddress(), 0);
+            proxy.enqueue(status(status));
+            environment.put("HF_ENDPOINT", "https://127.0.0.1:" + hub.hub.getPort());
+            environment.put("https_proxy", "http://" + user + "127.0.0.1:" + proxy.getPort());
+
+            assertThat(assertFails("hub-denied", this::resolve)).hasMessageContaining(reason);
+            assertThat(delaySeconds).isEmpty();
+        }
     }
 
     @ParameterizedTest

@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class StandInHub implements AutoCloseable {
     private static final int PAGE_ENTRIES = 2;
     private static final Pattern API = Pattern.compile("/api/(?:models/)?(.+)/(revision|tree)/(.+)");
-    private static final Pattern RESOLVE = Pattern.compile("/(.+)/resolve/([0-9a-f]{40})/(.+)");
+    private static final Pattern RESOLVE = Pattern.compile("/(.+)/resolve/([0-9a-f]{40,64})/(.+)");
     private static final JsonMapper JSON = new JsonMapper();
 
     final MockWebServer hub = new MockWebServer();
@@ -62,8 +62,13 @@ public final class StandInHub implements AutoCloseable {
     }
 
     /** Adds a commit to {@code [datasets/]ORG/REPO}, and returns its hash. Files named {@code *.bin} are in Git LFS. */
-    public synchronized String commit(String repository, String revision, Map<String, String> files) {
-        String commit = hex("SHA-1", "commit " + filesByCommit.size());
+    public String commit(String repository, String revision, Map<String, String> files) {
+        return commit(repository, revision, files, "SHA-1");
+    }
+
+    /** Adds a commit in git's object format "SHA-1" or "SHA-256". */
+    public synchronized String commit(String repository, String revision, Map<String, String> files, String format) {
+        String commit = hex(format, "commit " + filesByCommit.size());
         filesByCommit.put(commit, new TreeMap<>(files));
         commitsByRevision.put(repository + "@" + commit, commit);
         point(repository, revision, commit);
@@ -95,7 +100,7 @@ public final class StandInHub implements AutoCloseable {
             String commit = commitsByRevision.get(api.group(1) + "@" + api.group(3));
             if (commit == null) return status(404);
             return api.group(2).equals("tree")
-                    ? page(request, filesByCommit.get(commit))
+                    ? page(request, filesByCommit.get(commit), commit.length() == 40 ? "SHA-1" : "SHA-256")
                     : describe(api.group(1), commit);
         }
         Matcher file = RESOLVE.matcher(path);
@@ -112,9 +117,9 @@ public final class StandInHub implements AutoCloseable {
         return json(fields);
     }
 
-    private static MockResponse page(RecordedRequest request, Map<String, String> files) {
+    private static MockResponse page(RecordedRequest request, Map<String, String> files, String format) {
         List<Object> entries = new ArrayList<>(List.of(Map.of("type", "directory", "path", "sub")));
-        files.forEach((path, content) -> entries.add(entry(path, content)));
+        files.forEach((path, content) -> entries.add(entry(path, content, format)));
         String cursor = request.getUrl().queryParameter("cursor");
         int start = cursor == null ? 0 : Integer.parseInt(cursor);
         int end = Math.min(start + PAGE_ENTRIES, entries.size());
@@ -127,17 +132,21 @@ public final class StandInHub implements AutoCloseable {
     }
 
     static Map<String, Object> entry(String path, String content) {
+        return entry(path, content, "SHA-1");
+    }
+
+    private static Map<String, Object> entry(String path, String content, String format) {
         int size = content.getBytes(StandardCharsets.UTF_8).length;
         Map<String, Object> entry = new HashMap<>(Map.of("type", "file", "path", path, "size", size));
         boolean isLfs = path.endsWith(".bin");
-        entry.put("oid", hex("SHA-1", isLfs ? "pointer" : "blob " + size + "\0" + content));
+        entry.put("oid", hex(format, isLfs ? "pointer" : "blob " + size + "\0" + content));
         if (isLfs) entry.put("lfs", Map.of("oid", hex("SHA-256", content), "size", size));
         return entry;
     }
 
     private static MockResponse file(String content, String range) {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
-        int start = range == null ? 0 : Integer.parseInt(range.replaceAll("\\D", ""));
+        int start = range == null ? 0 : Integer.parseInt(range.replaceAll("bytes=|-.*", ""));
         var response = new MockResponse.Builder().body(new Buffer().write(bytes, start, bytes.length - start));
         if (range == null) return response.build();
         return response.code(206)

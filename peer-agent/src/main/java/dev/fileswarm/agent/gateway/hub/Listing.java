@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.gateway.OpenTree;
-import dev.fileswarm.agent.hub.HubFile;
 import dev.fileswarm.agent.hub.OmittedFiles;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreePaths;
@@ -46,9 +45,9 @@ final class Listing {
     }
 
     /** The files and the folders above them, in index order. */
-    static NavigableMap<String, Entry> entriesOf(List<HubFile> files) {
+    static NavigableMap<String, Entry> entriesOf(List<OmittedFiles.Entry> files) {
         NavigableMap<String, Entry> entries = new TreeMap<>(TreePaths::compare);
-        for (HubFile file : files) {
+        for (OmittedFiles.Entry file : files) {
             entries.put(file.path(), Entry.file(file.path(), file.size(), file.oid()));
             for (String above = TreePaths.parent(file.path()); !above.isEmpty(); above = TreePaths.parent(above)) {
                 entries.computeIfAbsent(above, Entry::folder);

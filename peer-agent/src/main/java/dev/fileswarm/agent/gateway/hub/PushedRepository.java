@@ -19,7 +19,7 @@ final class PushedRepository extends Repository {
 
     @Override
     Optional<Revision> find(String revision) throws AgentException, IOException {
-        // Never a tag: clients take 40 hex digits for the name of files that cannot change.
+        // Never a tag: clients take 40 or 64 hex digits for the name of files that cannot change.
         if (HubSource.isCommit(revision)) {
             return versionIn(revision)
                     .map(Revision::pushed)

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Revision(
         ArtifactVersion version, String sha, @Nullable Provenance provenance) {
+    private static final int SYNTHETIC_DIGITS = 40;
     private static final int TREE_DIGITS = 24;
 
     /** The end of a real commit hash is almost never this small. */
@@ -44,7 +45,7 @@ record Revision(
 
     /** The version number in a synthetic hash; empty for any other text. */
     static OptionalLong numberIn(String sha) {
-        if (!HubSource.isCommit(sha)) return OptionalLong.empty();
+        if (sha.length() != SYNTHETIC_DIGITS || !HubSource.isCommit(sha)) return OptionalLong.empty();
         long number = HexFormat.fromHexDigitsToLong(sha, TREE_DIGITS, sha.length());
         return number >= 1 && number < MAX_NUMBER ? OptionalLong.of(number) : OptionalLong.empty();
     }

@@ -269,6 +269,22 @@ class HubRoutesTest {
     }
 
     @Test
+    void a_repository_with_sha256_commits_is_imported_and_served() {
+        String commit = hub.commit("org/modern", "main", FILES, "SHA-256");
+        String api = trusting + "/api/models/org/modern";
+
+        succeed(anna, "import", "hf://org/modern@" + commit, "--exclude", "onnx");
+        assertThat(paths(api + "/tree/" + commit)).containsExactly("config.json", "model.bin", "onnx");
+        succeed(anna, "import", "hf://org/modern");
+
+        assertThat(sha(api)).hasSize(64).isEqualTo(commit);
+        assertThat(get(trusting + "/org/modern/resolve/" + commit + "/config.json")
+                        .body())
+                .isEqualTo("{}");
+        miss("RevisionNotFound", api + "/revision/" + "0".repeat(63) + "1");
+    }
+
+    @Test
     void a_partial_import_never_passes_for_the_whole_commit() {
         String commit = hub.commit("org/part", "main", FILES);
         succeed(anna, "import", "hf://org/part", "--include", "*.json");

@@ -33,8 +33,9 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Checks every file against the hub's hash, and resumes when run again. Reads",
-            "HF_TOKEN, HF_ENDPOINT and the proxy variables. Every member can read every",
-            "artifact, also one from a gated or private repository.",
+            "HF_TOKEN or the token of \"hf auth login\", HF_ENDPOINT and the proxy variables.",
+            "Every member can read every artifact, also one from a gated or private",
+            "repository.",
             "",
             "Examples:",
             "  fileswarm import hf://google/flan-t5-base --include '*.json' --include '*.safetensors'",
