@@ -81,6 +81,7 @@ public final class Importer {
             if (provenance.isPartial()) OmittedFiles.write(folder.path(), selection.omitted());
             requirePushable(folder.path(), selection.included());
             PushReport pushed = push(source, provenance, folder.path());
+            if (pushed.warning() != null) listener.warn(pushed.warning());
             folder.delete();
             if (same.isPresent()) supersede(same.get().version(), pushed.version());
             return selection.report(pushed.version(), pushed.created(), commit, receivedBytes);
