@@ -44,8 +44,7 @@ class Addresses {
                 .flatMap(text -> literal(text).stream())
                 .distinct()
                 .toList();
-        List<InetAddress> verified =
-                peer.tcpPort() == 0 ? List.of() : verifier.verifyAll(addresses, peer.tcpPort(), peer.key());
+        List<InetAddress> verified = peer.tcpPort() == 0 ? List.of() : verifier.verifyAll(peer, addresses);
         if (!peers.setExtraAddresses(
                 name, verified.stream().map(InetAddress::getHostAddress).toList())) throw Presence.unknown(name);
         return changed(name);
@@ -80,7 +79,7 @@ class Addresses {
         if (!HOST.matcher(request.host()).matches()) throw invalid("host", "must be a host name or an IP address");
         if (tcpPort == 0) throw invalid("tcpPort", "is required to verify the host");
         boolean local = InetAddress.ofLiteral(from.text()).isLoopbackAddress();
-        verifier.verify(request.host(), tcpPort, peer.key(), local);
+        verifier.verify(peer, request.host(), tcpPort, local);
         // What the connection shows is listed anyway, and must go when the peer moves to another network.
         boolean isSeen =
                 request.host().equals(peer.ipv4Host()) || request.host().equals(peer.ipv6Host());

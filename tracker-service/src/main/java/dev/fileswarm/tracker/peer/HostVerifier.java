@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import javax.net.ssl.SSLContext;
@@ -35,37 +34,31 @@ class HostVerifier {
     private static final Duration DIAL_RETRY = Duration.ofMillis(TIMEOUT_MILLIS);
 
     /** Dialling is slow and outward: a handful at a time is plenty. */
-    private final Semaphore dials = new Semaphore(8);
+    final DialSlots dials = new DialSlots(8, DIAL_RETRY);
 
     /** Separate, because agents claim extra addresses by themselves and must not delay a claim that a user waits for. */
-    private final Semaphore extraDials = new Semaphore(64);
+    final DialSlots extraDials = new DialSlots(64, DIAL_RETRY);
 
-    void verify(String host, int port, byte[] key, boolean callerIsLocal) {
-        if (!dials.tryAcquire()) throw busy();
-        try {
+    void verify(PeerDocument peer, String host, int port, boolean callerIsLocal) {
+        try (var _ = dials.take(peer.peerName(), 1)) {
             InetAddress address = InetAddress.getByName(host);
-            if (!mayDial(address, callerIsLocal) || !Arrays.equals(key, keyAt(new InetSocketAddress(address, port))))
-                throw notVerified(host, port);
+            if (!mayDial(address, callerIsLocal) || !hasKey(address, port, peer.key())) throw notVerified(host, port);
         } catch (IOException e) {
             throw notVerified(host, port);
-        } finally {
-            dials.release();
         }
     }
 
     /** Dials the addresses concurrently, and returns those at which the key answers. Loopback is never dialled. */
-    List<InetAddress> verifyAll(List<InetAddress> addresses, int port, byte[] key) {
+    List<InetAddress> verifyAll(PeerDocument peer, List<InetAddress> addresses) {
         if (addresses.isEmpty()) return addresses;
-        if (!extraDials.tryAcquire(addresses.size())) throw busy();
-        try {
+        try (var _ = extraDials.take(peer.peerName(), addresses.size())) {
             return addresses.stream()
                     .filter(address -> mayDial(address, false))
                     .gather(Gatherers.mapConcurrent(
-                            addresses.size(), address -> Optional.of(address).filter(_ -> hasKey(address, port, key))))
+                            addresses.size(),
+                            address -> Optional.of(address).filter(_ -> hasKey(address, peer.tcpPort(), peer.key()))))
                     .flatMap(Optional::stream)
                     .toList();
-        } finally {
-            extraDials.release(addresses.size());
         }
     }
 
@@ -75,11 +68,6 @@ class HostVerifier {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    private static ProblemException busy() {
-        return ProblemException.tooMany(
-                "The tracker is verifying too many hosts. Try again in a few seconds.", DIAL_RETRY);
     }
 
     static boolean mayDial(InetAddress address, boolean callerIsLocal) {

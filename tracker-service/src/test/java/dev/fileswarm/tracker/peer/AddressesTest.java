@@ -10,6 +10,7 @@ import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.ClosedPort;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.shared.PeerName;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -112,6 +113,28 @@ class AddressesTest {
             trickling.join();
         }
         assertThat(sent.get()).isBetween(1, MANY_BYTES - 1);
+    }
+
+    @Test
+    void a_peer_with_checks_in_progress_must_wait_and_others_need_not() throws Exception {
+        TestPeer ann = TestPeer.registered(api(), TestPeer.freshName("ann"));
+        TestPeer ben = TestPeer.registered(api(), TestPeer.freshName("ben"));
+        HostVerifier verifier = TestTracker.shared().bean(HostVerifier.class);
+        PeerName busy = PeerName.of(ann.name());
+        String path = "/api/v1/peers/" + ann.name();
+        try (TlsPeer listening = new TlsPeer(ben.keys());
+                var _ = verifier.dials.take(busy, 1);
+                var _ = verifier.dials.take(busy, 1);
+                var _ = verifier.extraDials.take(busy, 1);
+                var _ = verifier.extraDials.take(busy, 1)) {
+            Map<String, Object> claim = body("host", "localhost", "tcpPort", listening.port());
+
+            ann.api().patch(path, claim).is(429);
+            ann.api()
+                    .send("PUT", path + "/addresses", body("addresses", List.of("127.0.0.1")))
+                    .is(429);
+            ben.api().patch("/api/v1/peers/" + ben.name(), claim).is(200);
+        }
     }
 
     /** Begins a long record of a TLS handshake, and goes on for 30 seconds. */
