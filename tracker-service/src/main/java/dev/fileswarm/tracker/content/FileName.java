@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The name of a file as its owner gives it, one step of a path. Agents hold to the same: docs/file-name-vectors.txt.
+ * The name of a file as its owner gives it, one step of a path. Agents hold to the same: docs/internals/file-name-vectors.txt.
  *
  * <p>A backslash is a letter like any other, as it is where most files come from; an agent on Windows, where it divides
  * paths, writes no file of such a name.

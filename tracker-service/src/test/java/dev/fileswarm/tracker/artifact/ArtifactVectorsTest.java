@@ -18,9 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The tracker agrees with docs/artifact-vectors.json, which the agent's tests read too. */
+/** The tracker agrees with docs/internals/artifact-vectors.json, which the agent's tests read too. */
 class ArtifactVectorsTest {
-    private static final JsonNode VECTORS = Api.JSON.readTree(Path.of("..", "docs", "artifact-vectors.json"));
+    private static final JsonNode VECTORS =
+            Api.JSON.readTree(Path.of("..", "docs", "internals", "artifact-vectors.json"));
 
     static Stream<JsonNode> signed() {
         return Stream.concat(
