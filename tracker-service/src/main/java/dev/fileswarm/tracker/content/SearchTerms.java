@@ -14,7 +14,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Words are folded, so that case and accents do not matter. Scripts without spaces between words would need a
  * dictionary to find them, and dictionaries lack most proper names. Such text is indexed by its suffixes instead, which
- * lets a query match at any position.
+ * lets a query match at any position. A word is also indexed by its suffixes at each change of case or between letters and
+ * digits, so {@code QuarterlyReport2026} has the terms {@code report2026} and {@code 2026}.
  *
  * <p>Terms contain only letters, digits and marks, so they need no quoting in a regular expression.
  */
@@ -22,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 final class SearchTerms {
     /** Suffixes are truncated to this many code points, which keeps the index linear in the length of a name. */
     private static final int MAX_SUFFIX = 8;
+
+    /** Bounds the terms of a name that changes case often, such as base64 text. */
+    private static final int MAX_WORD_PARTS = 24;
 
     /** Han, kana with its length mark, Korean (which joins compounds), and the scripts of Southeast Asia. */
     private static final String UNSPACED =
@@ -34,6 +38,14 @@ final class SearchTerms {
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}\\p{M}]*");
     private static final Pattern UNFOLDED_WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
+    /** The positions in fooBar, HTTPServer, foo2 and 2foo. */
+    private static final Pattern PART_START =
+            Pattern.compile("(?<=[\\p{Ll}\\p{M}])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})"
+                    + "|(?<=[\\p{L}\\p{M}])(?=\\p{Nd})|(?<=\\p{Nd})(?=\\p{L})");
+
+    /** The parts of a hash mean nothing, and would match most short queries. */
+    private static final Pattern HASH = Pattern.compile("(?=.*\\d)\\p{XDigit}{12,}");
+
     /**
      * What people leave out when they type: accents, Hebrew and Arabic vowel points, the soft hyphen, the tatweel and the
      * zero-width joiner. Kana voicing marks and the vowel signs of Indic scripts are part of the spelling.
@@ -45,14 +57,22 @@ final class SearchTerms {
 
     /** Returns the terms to store for a name. */
     static List<String> ofName(String name) {
+        String composed = Normalizer.normalize(name, Normalizer.Form.NFKC);
         // Older trackers on the same store look for unfolded words.
-        String unfolded = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        String unfolded = composed.toLowerCase(Locale.ROOT);
         Set<String> terms = new LinkedHashSet<>(UNFOLDED_WORD
                 .matcher(unfolded)
                 .results()
                 .map(MatchResult::group)
                 .toList());
         if (name.chars().anyMatch(unit -> unit > 0x7F)) addTerms(name, 1, terms);
+        RUN.matcher(composed)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> !HASH.matcher(word).matches())
+                .flatMap(word -> PART_START.matcher(word).results().map(part -> word.substring(part.start())))
+                .limit(MAX_WORD_PARTS)
+                .forEach(suffix -> addTerms(suffix, 1, terms));
         return List.copyOf(terms);
     }
 

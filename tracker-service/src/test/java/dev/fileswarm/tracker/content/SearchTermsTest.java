@@ -27,6 +27,16 @@ class SearchTermsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        QuarterlyReport2026.pdf | report
+        QuarterlyReport2026.pdf | 2026 quarterly
+        QuarterlyReport2026.pdf | Report2026
+        QuarterlyReport2026.pdf | quarterlyreport
+        parseHTTPResponse.js | http response
+        llama3Instruct70b.gguf | instruct 70b
+        2026budget.xlsx | budget
+        CaféÉté2026.jpg | ete
+        Cafe\u0301Menu.txt | menu
+        ГодовойОтчёт.doc | отчет
         Crème.txt | creme
         Creme.txt | CRÈME
         Cre\u0300me brûlée.txt | brul crème
@@ -55,6 +65,10 @@ class SearchTermsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        QuarterlyReport2026.pdf | port
+        QuarterlyReport2026.pdf | 26
+        README.md | me
+        3fa85f645717beef.bin | beef
         Crème.txt | reme
         北区销售数据.csv | 售销
         北区销售数据.csv | 北数
@@ -68,6 +82,11 @@ class SearchTermsTest {
     @Test
     void a_name_keeps_the_terms_that_older_trackers_look_for() {
         assertThat(SearchTerms.ofName("Crème 销售.TXT")).contains("crème", "销售", "txt");
+    }
+
+    @Test
+    void a_name_that_changes_case_often_has_few_terms() {
+        assertThat(SearchTerms.ofName("xY".repeat(127))).hasSizeLessThan(30);
     }
 
     private static List<String> offerAndSearch(String name, String query) {
