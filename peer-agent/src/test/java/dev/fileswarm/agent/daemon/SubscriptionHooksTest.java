@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
@@ -72,23 +73,49 @@ class SubscriptionHooksTest extends SubscriberFixture {
     }
 
     @Test
-    void a_hook_that_hangs_is_ended_with_its_children() throws Exception {
-        ben().subscribe(new Subscription(
-                APP, into.toString(), 2, null, "sleep 600 & echo $! >../runs; seq 5000; wait", 3, false));
+    void a_timeout_ends_all_that_the_hook_started_and_nothing_of_an_earlier_run() throws Exception {
+        String hook = """
+                (sleep 600 & echo $! >>../runs)
+                [ $FILESWARM_VERSION = v2 ] || exit 0
+                (env -i sleep 600 & echo $! >>../runs)
+                (setsid sleep 600 & echo $! >>../runs)
+                sleep 600 & echo $! >>../runs; seq 5000; wait""";
+        assumeTrue(Files.exists(Path.of("/usr/bin/setsid")), "skipped: needs Linux");
+        ben().subscribe(new Subscription(APP, into.toString(), 2, null, hook, 3, false));
+        try {
+            rollOut("one");
+            push("two");
+            tracker.release(APP);
+
+            assertThat(await(State.FAILED, 2).progress().reason())
+                    .startsWith("the hook timed out after 3 s: ...\n")
+                    .endsWith("4999\n5000");
+            assertThat(hookRuns().stream().map(SubscriptionHooksTest::isRunning))
+                    .containsExactly(true, false, false, false, false, true);
+        } finally {
+            for (String pid : hookRuns()) {
+                if (isRunning(pid)) ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+
+    @Test
+    void a_hook_that_fails_leaves_no_process_behind() throws Exception {
+        assumeTrue(Files.exists(Path.of("/usr/bin/setsid")), "skipped: needs Linux");
+        subscribe(2, "(sleep 60 & echo $! >../runs); exit 1");
         push("one");
         tracker.release(APP);
 
-        assertThat(await(State.FAILED, 1).progress().reason())
-                .startsWith("the hook timed out after 3 s: ...")
-                .endsWith("4999\n5000");
-        Path stat = Path.of("/proc", hookRuns().getFirst(), "cmdline");
-        TestAgent.until("the child's end", () -> {
-            try {
-                return Files.readString(stat).isEmpty();
-            } catch (IOException e) {
-                return !Files.exists(stat);
-            }
-        });
+        await(State.FAILED, 1);
+        assertThat(isRunning(hookRuns().getFirst())).isFalse();
+    }
+
+    private static boolean isRunning(String pid) {
+        try {
+            return !Files.readString(Path.of("/proc", pid, "stat")).contains(") Z ");
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Test
