@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param folder the folder that holds {@code current}
  * @param liveVersion what {@code current} points to; null for nothing
  * @param wantedVersion what the tag points to; null while that is unknown
+ * @param leftovers old versions that retention has not removed
+ * @param hidden stored subscriptions that are not followed, because this one conflicts with them
  */
 @NullMarked
 public record SubscriptionStatus(
@@ -20,4 +23,21 @@ public record SubscriptionStatus(
         String folder,
         @Nullable Long liveVersion,
         @Nullable Long wantedVersion,
-        SubscriberProgress progress) {}
+        SubscriberProgress progress,
+        List<Leftover> leftovers,
+        List<Subscription> hidden) {
+
+    /**
+     * The folder of a version beyond those that the subscription keeps.
+     *
+     * @param bytes the sum of its files' sizes
+     * @param inUse whether it is spared for a process, and is removed when that ends
+     */
+    public record Leftover(String folder, long bytes, boolean inUse, String reason) {}
+
+    /** An agent of an earlier release sends neither list. */
+    public SubscriptionStatus {
+        leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
+        hidden = hidden == null ? List.of() : List.copyOf(hidden);
+    }
+}

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.subscription;
 
+import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
@@ -8,10 +9,12 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -21,10 +24,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the folder of one artifact at its newest goal, on a thread of its own. Thread-safe. */
+/** Keeps the folder of one artifact at its newest goal, and checks it periodically, on a thread of its own. Thread-safe. */
 final class Follower {
     private static final Logger log = LoggerFactory.getLogger(Follower.class);
-    private static final Duration LOCK_BACKOFF = Duration.ofSeconds(1);
+
+    /** Neither a released lock nor a mounted disk is announced. */
+    private static final Duration FOLDER_BACKOFF = Duration.ofSeconds(1);
+
+    private static final Duration MIN_CHECK_INTERVAL = Duration.ofSeconds(15);
+
+    /** A check takes a few microseconds a file, so this keeps it near 1 % of the time. */
+    private static final Duration CHECK_INTERVAL_PER_FILE = Duration.ofMillis(1);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /**
@@ -33,7 +44,13 @@ final class Follower {
      * @param notices receives a line for the user
      * @param onChange hears that a state should be reported
      */
-    record Context(TreeAccess trees, Semaphore downloadSlots, Consumer<String> notices, Runnable onChange) {}
+    record Context(
+            TreeAccess trees,
+            Artifacts artifacts,
+            KnownFolders known,
+            Semaphore downloadSlots,
+            Consumer<String> notices,
+            Runnable onChange) {}
 
     private final Subscription subscription;
     private final Reference reference;
@@ -45,6 +62,8 @@ final class Follower {
     private final Thread thread;
 
     // Used by the follower's thread only.
+    private final ContentCheck contents;
+
     /** Also holds a failure that could not be recorded in the folder. */
     private FolderRecord.@Nullable Failure failure;
 
@@ -59,6 +78,7 @@ final class Follower {
         this.context = context;
         this.status = new FollowerStatus(context.onChange());
         this.hook = new Hook(subscription, reference, status::isStopping);
+        this.contents = new ContentCheck(status::isStopping);
         this.thread = Thread.ofVirtual().name("follow " + reference).unstarted(() -> run(isRetry));
     }
 
@@ -92,8 +112,7 @@ final class Follower {
     /** Sets the goal. A live version that has been deleted or unlinked since is restored. */
     void assign(Goal goal) {
         status.assign(goal);
-        boolean isLive = status.snapshot().progress().state() == State.LIVE;
-        if (isLive && !SubscribedFolder.linksTo(path, goal.version().number())) status.reconsider(null);
+        if (status.isLive() && !SubscribedFolder.linksTo(path, goal.version().number())) status.reconsider();
     }
 
     /** Waits for the end after {@link FollowerStatus#stop}. A hook that was cut short runs again at the next start. */
@@ -102,11 +121,11 @@ final class Follower {
     }
 
     /** Deletes unfinished downloads. Call this after the follower has stopped. */
-    void discardUnfinished() {
+    void discardUnfinished() throws InterruptedException {
         if (!SubscribedFolder.isSubscribed(path)) return;
         try (SubscribedFolder folder = open()) {
-            versionsIn(folder).discardUnfinished(Set.of());
-        } catch (AgentException | IOException e) {
+            versionsIn(folder).retention().discardUnfinished(Set.of());
+        } catch (AgentException | IOException | CancellationException e) {
             log.warn("cannot delete the unfinished downloads in {}: {}", path, e.getMessage());
         }
     }
@@ -114,8 +133,8 @@ final class Follower {
     private void run(boolean isRetry) {
         try {
             recover(isRetry);
-            for (Optional<Goal> goal = status.awaitGoal(); goal.isPresent(); goal = status.awaitGoal())
-                pursue(goal.get());
+            Optional<Goal> goal = status.awaitGoal(Duration.ZERO);
+            while (goal.isPresent()) goal = status.awaitGoal(pursue(goal.get()));
         } catch (InterruptedException e) {
             log.debug("the subscription to {} was interrupted", reference);
         }
@@ -132,29 +151,35 @@ final class Follower {
         }
     }
 
-    private void pursue(Goal goal) throws InterruptedException {
-        if (showsFailure(goal)) return;
+    /** Returns when to look at the folder again. Only the failure of an update holds; any other ends with its cause. */
+    private Duration pursue(Goal goal) throws InterruptedException {
+        if (showsLostState(goal)) return FOLDER_BACKOFF;
         try (SubscribedFolder folder = open()) {
-            try {
-                converge(goal, folder);
-            } catch (AgentException | StoreException e) {
-                if (status.isStopping() || is(e, ErrorCode.AGENT_ENDING)) return;
-                fail(goal, Reasons.of(e));
-                folder.save(folder.state().failed(failure));
-            }
+            converge(goal, folder);
         } catch (CancellationException e) {
             log.debug("{} is not pursued: {}", goal.version().reference(), e.getMessage());
         } catch (AgentException | IOException | RuntimeException e) {
             if (e instanceof RuntimeException) log.error("cannot update {}", path, e);
-            if (is(e, ErrorCode.FILE_IN_USE)) awaitLock(e);
-            else if (!showsFailure(goal)) fail(goal, Reasons.of(e));
+            if (is(e, ErrorCode.FILE_IN_USE)) { // an earlier follower of this folder may still be stopping
+                status.show(goal, SubscriberProgress.waiting(e.getMessage()));
+                return FOLDER_BACKOFF;
+            }
+            if (showsLostState(goal)) return FOLDER_BACKOFF;
+            if (!isEnding(e) && !showsFailure(goal)) showProblem(goal, SubscriberProgress.failed(Reasons.of(e)));
         }
+        return Collections.max(List.of(
+                MIN_CHECK_INTERVAL,
+                CHECK_INTERVAL_PER_FILE.multipliedBy(goal.version().files())));
     }
 
-    /** An earlier follower of this folder may still be stopping. */
-    private void awaitLock(Exception inUse) throws InterruptedException {
-        Thread.sleep(LOCK_BACKOFF);
-        status.reconsider(inUse.getMessage());
+    private boolean showsLostState(Goal goal) {
+        if (!context.known().hasLostState(subscription)) return false;
+        showProblem(goal, SubscriberProgress.waiting(Reasons.lostState(subscription)));
+        return true;
+    }
+
+    private boolean isEnding(Exception problem) {
+        return status.isStopping() || is(problem, ErrorCode.AGENT_ENDING);
     }
 
     private static boolean is(Exception problem, ErrorCode code) {
@@ -162,25 +187,62 @@ final class Follower {
     }
 
     private void converge(Goal goal, SubscribedFolder folder) throws AgentException, IOException, InterruptedException {
-        Activation activation = new Activation(folder, subscription, hook);
         KeptVersions versions = versionsIn(folder);
-        activation.resume();
-        failure = folder.state().failure();
-        if (showsFailure(goal)) return;
+        Optional<String> obstacle = showsFailure(goal) ? Optional.empty() : update(goal, folder, versions);
+        if (!status.isNewest(goal)) return;
+        if (obstacle.isPresent()) showProblem(goal, SubscriberProgress.waiting(obstacle.get()));
+        else if (!showsFailure(goal)) showOutcome(goal, folder, versions);
+        if (!folder.isLive(goal.version())) tendCurrent(goal, versions);
 
-        ArtifactVersion version = goal.isHalted() && !folder.isLive(goal.version()) ? goal.fallback() : goal.version();
-        if (version != null && !folder.isLive(version)) {
-            countReceived(
-                    goal,
-                    versions.stage(
-                            version,
-                            goal.versionNumbers(),
-                            new VersionDownloader(version, status, context.downloadSlots())));
-            if (!status.isNewest(goal)) return;
-            if (goal.maySwitch() || goal.isHalted()) activate(version, goal, activation, folder);
+        List<Leftover> leftovers = versions.retention().prune(goal.versionNumbers());
+        List<String> known =
+                status.snapshot().leftovers().stream().map(Leftover::folder).toList();
+        status.showLeftovers(leftovers);
+        for (Leftover left : leftovers) {
+            if (!known.contains(left.folder()))
+                context.notices().accept("kept " + left.folder() + ": " + left.reason());
         }
-        if (!showsFailure(goal)) status.show(goal, outcome(goal, folder));
-        versions.prune(goal.versionNumbers());
+    }
+
+    /** Stages and activates the version, or records why that failed. Returns what it has to wait for. */
+    private Optional<String> update(Goal goal, SubscribedFolder folder, KeptVersions versions)
+            throws AgentException, IOException, InterruptedException {
+        try {
+            Activation activation = new Activation(folder, subscription, hook);
+            activation.resume();
+            failure = folder.state().failure();
+            ArtifactVersion version =
+                    goal.isHalted() && !folder.isLive(goal.version()) ? goal.fallback() : goal.version();
+            if (showsFailure(goal) || version == null || folder.isLive(version)) return Optional.empty();
+
+            Changes left = versions.stage(version, goal.versionNumbers(), downloaderOf(version));
+            countReceived(goal, versions.wireBytes());
+            if (!left.isEmpty()) return Optional.of(Reasons.missing(left, version.number()));
+            if (status.isNewest(goal) && (goal.maySwitch() || goal.isHalted())) {
+                versions.seal(folder.state()
+                        .find(version.number())
+                        .orElseThrow()); // modes may have changed since it was staged
+                activate(version, goal, activation, folder);
+            }
+        } catch (AgentException | IOException e) {
+            if (isEnding(e) || context.known().hasLostState(subscription)) throw e;
+            fail(goal, Reasons.of(e));
+            folder.save(folder.state().failed(failure));
+        }
+        return Optional.empty();
+    }
+
+    /** The state of the goal does not depend on this. */
+    private void tendCurrent(Goal goal, KeptVersions versions) throws InterruptedException {
+        try {
+            versions.tendCurrent(downloaderOf(goal.version()));
+        } catch (AgentException | IOException e) {
+            log.warn("cannot restore the files of {}: {}", path, Reasons.of(e));
+        }
+    }
+
+    private VersionDownloader downloaderOf(ArtifactVersion version) {
+        return new VersionDownloader(version, status, context.downloadSlots());
     }
 
     private void activate(ArtifactVersion version, Goal goal, Activation activation, SubscribedFolder folder)
@@ -193,11 +255,29 @@ final class Follower {
         else fail(goal, ofHook.reason());
     }
 
-    private SubscriberProgress outcome(Goal goal, SubscribedFolder folder) {
-        if (folder.isLive(goal.version())) return complete(goal, State.LIVE, null);
-        return goal.isHalted()
-                ? SubscriberProgress.waiting("the rollout is halted")
-                : complete(goal, State.STAGED, null);
+    private void showOutcome(Goal goal, SubscribedFolder folder, KeptVersions versions)
+            throws AgentException, IOException, InterruptedException {
+        ArtifactVersion version = goal.version();
+        if (!folder.isLive(version)) {
+            status.show(
+                    goal,
+                    goal.isHalted()
+                            ? SubscriberProgress.waiting("the rollout is halted")
+                            : complete(goal, State.STAGED, null));
+            return;
+        }
+        Changes left = versions.checkLive(version, status.isLive(), downloaderOf(version));
+        if (left.isEmpty()) status.show(goal, complete(goal, State.LIVE, null));
+        else if (left.edited().isEmpty())
+            showProblem(goal, SubscriberProgress.waiting(Reasons.missing(left, version.number())));
+        else showProblem(goal, SubscriberProgress.failed(Reasons.edited(left, folder.current())));
+    }
+
+    /** Tells the user once, although the problem is found at every check. */
+    private void showProblem(Goal goal, SubscriberProgress problem) {
+        if (!problem.equals(status.snapshot().progress()))
+            context.notices().accept(reference + ": " + problem.reason());
+        status.show(goal, problem);
     }
 
     private SubscriberProgress complete(Goal goal, State state, @Nullable String reason) {
@@ -228,10 +308,17 @@ final class Follower {
 
     private SubscribedFolder open() throws AgentException, IOException {
         if (subscription.pattern().name() == null) SubscribedFolder.requireOwnOrAbsent(path);
-        return SubscribedFolder.open(path, artifact);
+        SubscribedFolder folder = SubscribedFolder.open(path, artifact);
+        context.known().remember(subscription);
+        return folder;
     }
 
     private KeptVersions versionsIn(SubscribedFolder folder) {
-        return new KeptVersions(folder, subscription, context.trees(), context.notices());
+        return new KeptVersions(
+                folder,
+                subscription,
+                new VersionStore(folder, subscription, context, contents),
+                status,
+                context.notices());
     }
 }

@@ -3,9 +3,13 @@ package dev.fileswarm.agent.subscription;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
 import dev.fileswarm.agent.tracker.Assignment;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The newest goal of a {@link Follower} and its progress, shared between its thread and the others. Thread-safe. */
@@ -16,7 +20,8 @@ final class FollowerStatus {
      * @param goal null while the tag is unknown
      * @param refused the tracker's last assignment if it failed verification; the progress then says why
      */
-    record Snapshot(@Nullable Goal goal, @Nullable Assignment refused, SubscriberProgress progress) {}
+    record Snapshot(
+            @Nullable Goal goal, @Nullable Assignment refused, SubscriberProgress progress, List<Leftover> leftovers) {}
 
     private final Runnable onChange;
 
@@ -39,6 +44,13 @@ final class FollowerStatus {
     @GuardedBy("this")
     private boolean isStopping;
 
+    @GuardedBy("this")
+    private List<Leftover> leftovers = List.of();
+
+    /** Names the missing files while they are being restored; otherwise null. */
+    @GuardedBy("this")
+    private @Nullable String restoring;
+
     /**
      * Starts without a goal.
      *
@@ -59,11 +71,24 @@ final class FollowerStatus {
         onChange.run();
     }
 
-    /** Makes the follower take up its goal again. */
-    synchronized void reconsider(@Nullable String reason) {
-        set(SubscriberProgress.waiting(reason));
+    /** Makes the follower take up its goal again. Until then it does not count as live. */
+    synchronized void reconsider() {
+        if (isLive()) set(SubscriberProgress.waiting(null));
         isNew = true;
         notifyAll();
+    }
+
+    synchronized void beginRestoring(String reason) {
+        restoring = reason;
+        if (isLive() || progress.state() == SubscriberProgress.State.WAITING) set(SubscriberProgress.waiting(reason));
+    }
+
+    synchronized void endRestoring() {
+        restoring = null;
+    }
+
+    synchronized void showLeftovers(List<Leftover> next) {
+        leftovers = List.copyOf(next);
     }
 
     /** Records an assignment that failed verification, which leaves the goal as it is. Returns whether that is news. */
@@ -84,9 +109,13 @@ final class FollowerStatus {
         return isStopping;
     }
 
-    /** Waits for a goal that has not been taken up. Returns empty once the follower is to stop. */
-    synchronized Optional<Goal> awaitGoal() throws InterruptedException {
-        while (!isStopping && (goal == null || !isNew)) wait();
+    /** Waits for a goal that has not been taken up, or returns the same one after the pause. Empty once the follower is to stop. */
+    synchronized Optional<Goal> awaitGoal(Duration pause) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + pause.toNanos();
+        while (!isStopping && (goal == null || (!isNew && deadlineNanos - System.nanoTime() > 0))) {
+            if (goal == null) wait();
+            else TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+        }
         isNew = false;
         return isStopping ? Optional.empty() : Optional.ofNullable(goal);
     }
@@ -96,17 +125,22 @@ final class FollowerStatus {
     }
 
     synchronized boolean needs(ArtifactVersion version) {
-        return !isStopping && goal != null && goal.needs(version);
+        return !isStopping && goal != null && (goal.needs(version) || (restoring != null && !isNew));
     }
 
-    /** Shows the progress towards a goal, unless that has been superseded. */
+    /** Shows the progress towards a goal, unless that has been superseded or is to be reconsidered. */
     synchronized void show(Goal pursued, SubscriberProgress next) {
-        if (pursued.equals(goal)) set(next);
+        if (pursued.equals(goal) && !isNew) set(next);
     }
 
     /** Shows the progress of a download, which serves every goal that needs its version. */
     synchronized void showDownload(ArtifactVersion version, SubscriberProgress next) {
-        if (needs(version)) set(next);
+        if (restoring == null && needs(version)) set(next);
+    }
+
+    /** Whether the newest goal is shown as live. */
+    synchronized boolean isLive() {
+        return progress.state() == SubscriberProgress.State.LIVE;
     }
 
     @GuardedBy("this")
@@ -117,6 +151,6 @@ final class FollowerStatus {
     }
 
     synchronized Snapshot snapshot() {
-        return new Snapshot(goal, refused, refused == null ? progress : SubscriberProgress.failed(refusal));
+        return new Snapshot(goal, refused, refused == null ? progress : SubscriberProgress.failed(refusal), leftovers);
     }
 }

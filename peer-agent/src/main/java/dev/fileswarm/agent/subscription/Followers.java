@@ -47,7 +47,7 @@ final class Followers {
     /**
      * Follows exactly these subscriptions from now on.
      *
-     * @param retried a subscription whose failed artifacts are to try again; null for none
+     * @param retried a subscription whose failed artifacts are to try again, and whose others are checked; null for none
      */
     synchronized void follow(List<Subscription> wanted, @Nullable Subscription retried) throws InterruptedException {
         subscriptions = wanted.stream().collect(Collectors.toMap(Subscription::pattern, subscription -> subscription));
@@ -55,7 +55,10 @@ final class Followers {
             Subscription now = subscriptionFor(follower.reference());
             boolean hasFailed = follower.status().snapshot().progress().state() == SubscriberProgress.State.FAILED;
             boolean isRetried = hasFailed && follower.subscription().equals(retried);
-            if (follower.subscription().equals(now) && !isRetried) continue;
+            if (follower.subscription().equals(now) && !isRetried) {
+                if (follower.subscription().equals(retried)) follower.status().reconsider();
+                continue;
+            }
             follower.status().stop();
             follower.awaitStop();
             followers.remove(follower.reference());

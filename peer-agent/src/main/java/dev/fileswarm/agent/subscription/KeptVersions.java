@@ -1,20 +1,15 @@
 package dev.fileswarm.agent.subscription;
 
-import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.FetchReport;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.service.TreeRequest;
-import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.store.PlainFiles;
 import dev.fileswarm.agent.subscription.FolderRecord.Condition;
 import dev.fileswarm.agent.subscription.FolderRecord.Version;
+import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,14 +20,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Adds versions to a subscribed folder and removes them. Not thread-safe. */
+/** Adds versions to a subscribed folder, and keeps them whole. Not thread-safe. */
 final class KeptVersions {
-    private static final Logger log = LoggerFactory.getLogger(KeptVersions.class);
-
     /** Runs the parts of staging that wait for other peers. */
     interface Downloader {
         /**
@@ -50,52 +40,155 @@ final class KeptVersions {
 
     private final SubscribedFolder folder;
     private final Subscription subscription;
-    private final TreeAccess trees;
+    private final VersionStore store;
+    private final Retention retention;
+    private final FollowerStatus status;
     private final Consumer<String> notices;
+    private long wireBytes;
 
-    KeptVersions(SubscribedFolder folder, Subscription subscription, TreeAccess trees, Consumer<String> notices) {
+    KeptVersions(
+            SubscribedFolder folder,
+            Subscription subscription,
+            VersionStore store,
+            FollowerStatus status,
+            Consumer<String> notices) {
         this.folder = folder;
         this.subscription = subscription;
-        this.trees = trees;
+        this.store = store;
+        this.retention = new Retention(folder, subscription.keep(), store);
+        this.status = status;
         this.notices = notices;
     }
 
+    Retention retention() {
+        return retention;
+    }
+
+    /** How many bytes the downloads of this object took on the network. */
+    long wireBytes() {
+        return wireBytes;
+    }
+
     /**
-     * Makes sure that the version is whole on disk, and returns how many bytes that took on the network. Surplus versions are
-     * deleted first only if there is no room otherwise, since the download can reuse their data.
+     * Makes a version that is not live whole on disk, and returns what no source has. Surplus versions are deleted first only if
+     * there is no room otherwise, since the download can reuse their data.
      *
      * @param wanted the numbers of the versions that must stay
      */
-    long stage(ArtifactVersion version, Set<Long> wanted, Downloader downloader)
+    Changes stage(ArtifactVersion version, Set<Long> wanted, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
-        discardUnfinished(wanted);
+        retention.discardUnfinished(wanted);
         try {
             return stage(version, downloader);
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.DISK_FULL)
-                    || folder.state().surplus(subscription.keep(), wanted).isEmpty()) throw e;
-            prune(wanted);
+            if (!e.is(ErrorCode.DISK_FULL) || !retention.hasSurplus(wanted)) throw e;
+            retention.prune(wanted);
             return stage(version, downloader);
         }
     }
 
-    private long stage(ArtifactVersion wanted, Downloader downloader)
+    private Changes stage(ArtifactVersion wanted, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         requireAllowedSize(wanted);
         Optional<Version> known = known(wanted);
         Version version = known.isPresent() ? known.get() : add(wanted, downloader);
-        long wireBytes = 0;
-        if (!isIntact(version)) {
-            if (version.condition() == Condition.COMPLETE && Files.exists(folder.rootOf(version))) {
-                notices.accept("checking and restoring the files of " + wanted.reference() + " in " + folder.path());
+        Changes left = complete(wanted, version, /* isLive= */ false, downloader);
+        if (left.isEmpty()) folder.save(folder.state().with(version.in(Condition.COMPLETE)));
+        return left;
+    }
+
+    /**
+     * Restores what is missing in the live version, and returns how it still differs. Edited files stay.
+     *
+     * @param wasChecked whether it was whole at the last check; if it has been withdrawn since, it is not served again
+     */
+    Changes checkLive(ArtifactVersion live, boolean wasChecked, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        Version version = folder.state().find(live.number()).orElseThrow();
+        try (VersionFiles files = store.filesOf(version)) {
+            if (files == null && wasChecked && Files.exists(folder.rootOf(version))) return Changes.NONE;
+        }
+        return complete(live, version, /* isLive= */ true, downloader);
+    }
+
+    /** Restores what is missing in the version that the machine stays on while the tag points to another. */
+    void tendCurrent(Downloader downloader) throws AgentException, IOException, InterruptedException {
+        FolderRecord state = folder.state();
+        Version version = state.live() == null || state.pending() != null
+                ? null
+                : state.find(state.live()).orElse(null);
+        if (version == null) return;
+        try (VersionFiles files = store.filesOf(version)) {
+            if (files == null) return;
+            restore(version, files, files.changes(), downloader);
+            if (!Files.exists(folder.current(), LinkOption.NOFOLLOW_LINKS)) folder.link(version.number());
+        }
+    }
+
+    private Changes complete(ArtifactVersion wanted, Version version, boolean isLive, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        store.discardPart();
+        if (Files.exists(folder.rootOf(version), LinkOption.NOFOLLOW_LINKS)) {
+            VersionFiles recorded = store.filesOf(version);
+            try (VersionFiles files =
+                    recorded != null ? recorded : store.unrecordedFilesOf(wanted, version, downloader)) {
+                Changes changes = files.changes();
+                if (!isLive && !changes.edited().isEmpty()) changes = setAside(version, files, changes.edited());
+                boolean isInPlace = recorded != null && Files.exists(folder.rootOf(version));
+                if (isInPlace) return restore(version, files, changes, downloader);
+                if (!changes.edited().isEmpty()) return changes;
             }
-            wireBytes = download(wanted, version, downloader).wireBytes();
-        } else if (version.condition() == Condition.COMPLETE) {
-            return 0;
+        }
+        wireBytes += store.download(wanted, version, downloader).wireBytes();
+        seal(version);
+        return Changes.NONE;
+    }
+
+    /** Moves edited entries out of a version, and returns how it differs then. */
+    private Changes setAside(Version version, VersionFiles files, List<TreeEntry> edited)
+            throws IOException, InterruptedException {
+        Path aside = Files.createTempDirectory(Files.createDirectories(folder.edited()), "v" + version.number() + "-");
+        try (Modes.Unlocked unlocked = new Modes.Unlocked()) {
+            for (TreeEntry entry : edited) {
+                Path moved = aside.resolve(entry.path());
+                Files.createDirectories(Objects.requireNonNull(moved.getParent()));
+                unlocked.parentOf(files.locate(entry));
+                Files.move(files.locate(entry), moved);
+            }
+        }
+        notices.accept("moved the edited " + Changes.name(edited) + " from " + folder.folderOf(version.number())
+                + " to " + aside);
+        return files.changes();
+    }
+
+    private Changes restore(Version version, VersionFiles files, Changes changes, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        if (changes.missing().isEmpty()) return changes;
+        status.beginRestoring(Reasons.missing(changes, version.number()));
+        try (Restoration restoration = new Restoration(folder, store, files)) {
+            restoration.restore(version, changes.missing(), downloader);
+        } finally {
+            status.endRestoring();
         }
         seal(version);
-        folder.save(folder.state().with(version.in(Condition.COMPLETE)));
-        return wireBytes;
+        Changes left = files.changes();
+        if (left.missing().isEmpty())
+            notices.accept("restored " + Changes.name(changes.missing()) + " in " + folder.folderOf(version.number()));
+        return left;
+    }
+
+    /** Makes the files of a version read-only, and tightens its modes as those of {@code current} have been. */
+    void seal(Version version) throws IOException, InterruptedException {
+        Version former = SubscribedFolder.linkedVersion(folder.path())
+                .flatMap(folder.state()::find)
+                .filter(linked -> linked.number() != version.number() && Files.exists(folder.rootOf(linked)))
+                .orElse(null);
+        if (former != null)
+            Modes.seal(folder.folderOf(version.number()), folder.current().toRealPath());
+        try (VersionFiles files = store.filesOf(version)) {
+            if (files != null)
+                files.seal(former == null ? null : folder.rootOf(former).toRealPath());
+        }
     }
 
     private void requireAllowedSize(ArtifactVersion wanted) throws AgentException {
@@ -126,8 +219,7 @@ final class KeptVersions {
             throws AgentException, IOException, InterruptedException {
         Version version = new Version(wanted.number(), wanted.tree(), wanted.body(), null, Condition.INCOMPLETE);
         if (wanted.files() == 1) {
-            Path indexFile = downloader.run(listener -> trees.indexes().fetch(wanted, FetchOptions.DEFAULT, listener));
-            try (TreeIndex index = TreeIndex.open(indexFile)) {
+            try (TreeIndex index = TreeIndex.open(store.indexOf(wanted, FetchOptions.DEFAULT, downloader))) {
                 String file =
                         index.isSingleFile() ? index.files().iterator().next().path() : null;
                 version = new Version(wanted.number(), wanted.tree(), wanted.body(), file, Condition.INCOMPLETE);
@@ -135,99 +227,5 @@ final class KeptVersions {
         }
         folder.save(folder.state().with(version));
         return version;
-    }
-
-    private boolean isIntact(Version version) throws IOException {
-        try (VersionFiles files = filesOf(version)) {
-            return files != null && files.isIntact();
-        }
-    }
-
-    private void seal(Version version) throws IOException {
-        try (VersionFiles files = filesOf(version)) {
-            if (files != null) files.seal();
-        }
-    }
-
-    private @Nullable VersionFiles filesOf(Version version) throws IOException {
-        return VersionFiles.open(trees.held(), folder, version).orElse(null);
-    }
-
-    private FetchReport download(ArtifactVersion wanted, Version version, Downloader downloader)
-            throws AgentException, IOException, InterruptedException {
-        FetchRequest request = request(wanted, version);
-        Files.createDirectories(request.folderPath());
-        try {
-            return downloader.run(listener -> trees.jobs().fetch(request, listener));
-        } catch (AgentException e) {
-            if (e.is(ErrorCode.DISK_FULL)) discardPartialData(version); // the machine's own programs need the room
-            throw e;
-        }
-    }
-
-    /** Unchanged files are linked to those of the most recent version. Damaged files of an existing folder are replaced. */
-    private FetchRequest request(ArtifactVersion wanted, Version version) throws IOException {
-        Path root = folder.rootOf(version);
-        Optional<Version> base = folder.state().versions().stream()
-                .filter(other -> other.condition() == Condition.COMPLETE && other.number() != version.number())
-                .filter(other -> Files.exists(folder.rootOf(other)))
-                .findFirst();
-        String basePath = base.map(other -> folder.rootOf(other).toString()).orElse(null);
-        TreeRequest tree = TreeRequest.of(wanted, List.of(), List.of(), subscription.outsideLinks())
-                .withHardLinks(new TreeRequest.HardLinks(basePath));
-        FetchTarget target = new FetchTarget(
-                Objects.requireNonNull(root.getParent()), root.getFileName().toString(), /* force= */ true);
-        FetchRequest request = new FetchRequest.Tree(wanted.body(), tree, target, FetchOptions.DEFAULT);
-        try (VersionFiles recorded = base.isEmpty() ? null : filesOf(base.get())) {
-            return basePath == null || recorded != null ? request : request.withReuse(List.of(basePath));
-        }
-    }
-
-    /** Deletes the unfinished downloads of all but the wanted versions. */
-    void discardUnfinished(Set<Long> wanted) throws IOException {
-        for (Version version : folder.state().versions()) {
-            if (version.condition() == Condition.INCOMPLETE && !wanted.contains(version.number())) remove(version);
-        }
-    }
-
-    /** Applies the retention rule. A version that cannot be removed is tried again next time. */
-    void prune(Set<Long> wanted) {
-        for (Version version : folder.state().surplus(subscription.keep(), wanted)) {
-            try {
-                remove(version);
-            } catch (IOException e) {
-                log.warn("cannot remove {}: {}", folder.folderOf(version.number()), e.toString());
-            }
-        }
-    }
-
-    private void remove(Version version) throws IOException {
-        if (SubscribedFolder.linkedVersion(folder.path()).equals(Optional.of(version.number()))) return;
-        discardPartialData(version);
-        try (VersionFiles files = filesOf(version)) {
-            if (files != null) files.delete();
-        }
-        Path path = folder.folderOf(version.number());
-        if (!Files.isSymbolicLink(path)) trees.seeder().forget(folder.rootOf(version));
-        if (VersionFiles.deleteIfEmpty(path)) {
-            folder.save(folder.state().without(version.number()));
-        } else if (version.condition() != Condition.REMNANT) {
-            folder.save(folder.state().with(version.in(Condition.REMNANT)));
-            notices.accept("kept " + path + ": it has files that Fileswarm cannot tell to be its own");
-        }
-    }
-
-    private void discardPartialData(Version version) throws IOException {
-        Path root = folder.rootOf(version);
-        try {
-            trees.jobs().cancel(List.of(root.toString()), /* delete= */ true);
-        } catch (AgentException e) {
-            if (!e.is(ErrorCode.DOWNLOAD_NOT_FOUND)) throw new IOException(e.getMessage(), e);
-        }
-        LeftFile.ofTree(
-                        Objects.requireNonNull(root.getParent()),
-                        root.getFileName().toString(),
-                        ContentId.parse(version.body()))
-                .delete();
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.subscription;
 
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tracker.SubscriberReport;
 import java.io.IOException;
@@ -22,6 +23,21 @@ final class Reasons {
             case IOException other when other.getMessage() != null -> other.getMessage();
             default -> failure.toString();
         };
+    }
+
+    static String lostState(Subscription subscription) {
+        return subscription.folder() + " has lost its state, so its disk may not be mounted; mount it, or repeat the"
+                + " subscribe command with the same options to download everything again";
+    }
+
+    static String missing(Changes changes, long version) {
+        return "v" + version + " lacks " + Changes.name(changes.missing())
+                + " on this machine; restoring it from any version that an online machine serves";
+    }
+
+    static String edited(Changes changes, Path current) {
+        return "edited on this machine: " + Changes.name(changes.edited()) + " in " + current
+                + "; undo the edit, or move the file away to have it restored";
     }
 
     /** Keeps line feeds, replaces other control characters, and cuts the text to what the tracker accepts. */

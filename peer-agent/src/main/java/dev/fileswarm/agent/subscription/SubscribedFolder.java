@@ -8,7 +8,10 @@ import dev.fileswarm.agent.store.PlainFiles;
 import dev.fileswarm.agent.store.PrivateFiles;
 import dev.fileswarm.agent.store.StoreException;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.FileLockInterruptionException;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -31,21 +34,32 @@ import tools.jackson.databind.json.JsonMapper;
  * versions/vN/
  * .fileswarm/state.json    the {@link FolderRecord}
  * .fileswarm/hook.log      the output of the last hook
+ * .fileswarm/edited/       edited files that were in the way of a switch
+ * .fileswarm/restoring/    the download of missing files
+ * .fileswarm/spare-N       reserved blocks of the {@link StateFile}
  * </pre>
  */
 final class SubscribedFolder implements AutoCloseable {
-    private static final String OWN_FOLDER = ".fileswarm";
+    static final String OWN_FOLDER = ".fileswarm";
     private static final String CURRENT = "current";
     private static final Pattern OWN_LINK = Pattern.compile("versions/v([1-9][0-9]{0,14})");
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
+    /** The part of a {@link FileChannel} that depends on the file system's support for locks. */
+    interface Lockable {
+        @Nullable
+        FileLock tryLock() throws IOException;
+    }
+
     private final Path path;
     private final FileChannel lock;
+    private final StateFile stateFile;
     private FolderRecord state;
 
     private SubscribedFolder(Path path, FileChannel lock, FolderRecord state) {
         this.path = path;
         this.lock = lock;
+        this.stateFile = new StateFile(path.resolve(OWN_FOLDER), stateFile(path));
         this.state = state;
     }
 
@@ -58,12 +72,13 @@ final class SubscribedFolder implements AutoCloseable {
             PrivateFiles.createFolder(path.resolve(OWN_FOLDER));
             lock = FileChannel.open(
                     path.resolve(OWN_FOLDER).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (!tryLock(lock)) {
+            if (!tryLock(lock::tryLock)) {
                 throw new AgentException(
                         ErrorCode.FILE_IN_USE, "another subscription is updating " + path, "choose another folder");
             }
             SubscribedFolder folder =
                     new SubscribedFolder(path, lock, read(path).orElseGet(() -> FolderRecord.empty(artifact)));
+            folder.stateFile.reserve();
             lock = null;
             return folder;
         } catch (FileSystemException e) {
@@ -73,11 +88,16 @@ final class SubscribedFolder implements AutoCloseable {
         }
     }
 
-    private static boolean tryLock(FileChannel channel) throws IOException {
+    /** Returns false if the lock is taken. NFS without a lock manager has no locks, so the folder is used without one. */
+    static boolean tryLock(Lockable file) throws IOException {
         try {
-            return channel.tryLock() != null;
+            return file.tryLock() != null;
         } catch (OverlappingFileLockException e) {
             return false;
+        } catch (ClosedChannelException | FileLockInterruptionException e) {
+            throw e;
+        } catch (IOException e) {
+            return true;
         }
     }
 
@@ -155,8 +175,7 @@ final class SubscribedFolder implements AutoCloseable {
     /** Makes a new state durable. */
     void save(FolderRecord next) throws IOException {
         if (next.equals(state)) return;
-        PrivateFiles.write(stateFile(path), JSON.writeValueAsString(next));
-        PlainFiles.forceFolder(path.resolve(OWN_FOLDER));
+        stateFile.write(JSON.writeValueAsString(next));
         state = next;
     }
 
@@ -172,6 +191,19 @@ final class SubscribedFolder implements AutoCloseable {
         return path.resolve(OWN_FOLDER).resolve("hook.log");
     }
 
+    Path edited() {
+        return path.resolve(OWN_FOLDER).resolve("edited");
+    }
+
+    Path restoring() {
+        return path.resolve(OWN_FOLDER).resolve("restoring");
+    }
+
+    /** Where a file or a link is prepared before it is renamed. */
+    Path scratch() {
+        return path.resolve(OWN_FOLDER).resolve("next");
+    }
+
     Path folderOf(long number) {
         return path.resolve(linkTo(number));
     }
@@ -182,13 +214,13 @@ final class SubscribedFolder implements AutoCloseable {
         return version.file() == null ? folder : folder.resolve(version.file());
     }
 
-    /** Whether {@code current} is this version, and its hook has succeeded. */
+    /** Whether {@code current} is this version, and its hook has succeeded. Its files may have changed since. */
     boolean isLive(ArtifactVersion wanted) {
         Optional<Long> number = Optional.of(wanted.number());
         return number.equals(Optional.ofNullable(state.live()))
                 && number.equals(linkedVersion(path))
                 && state.find(wanted.number())
-                        .filter(version -> version.tree().equals(wanted.tree()) && Files.exists(rootOf(version)))
+                        .filter(version -> version.tree().equals(wanted.tree()) && Files.exists(current()))
                         .isPresent();
     }
 
@@ -199,15 +231,26 @@ final class SubscribedFolder implements AutoCloseable {
             if (number == null) {
                 Files.delete(current());
             } else {
-                Path next = path.resolve(OWN_FOLDER).resolve("next");
+                Path next = scratch();
                 Files.deleteIfExists(next);
-                Files.createSymbolicLink(next, linkTo(number));
+                createLink(next, linkTo(number));
                 Files.move(next, current(), StandardCopyOption.ATOMIC_MOVE);
             }
         } catch (FileSystemException e) {
             throw StoreException.of(e, "switch", current());
         }
         PlainFiles.forceFolder(path);
+    }
+
+    /** A short link takes no block, but the disk may have run out of inodes. */
+    private void createLink(Path link, Path target) throws IOException {
+        try {
+            Files.createSymbolicLink(link, target);
+        } catch (FileSystemException e) {
+            if (StoreException.of(e, "write", link).kind() != StoreException.Kind.DISK_FULL
+                    || !stateFile.releaseSpare()) throw e;
+            createLink(link, target);
+        }
     }
 
     private static Path linkTo(long number) {

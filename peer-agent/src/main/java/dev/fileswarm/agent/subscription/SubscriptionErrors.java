@@ -4,6 +4,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
@@ -41,7 +42,16 @@ final class SubscriptionErrors {
         return new AgentException(
                 ErrorCode.SUBSCRIPTION_CONFLICT,
                 "this machine already keeps " + existing.reference() + " in " + existing.folder(),
-                "a tag has one folder, and a folder one artifact; to change that, first run: fileswarm unsubscribe '"
-                        + existing.reference().replace("'", "'\\''") + "'");
+                "a tag has one folder, and a folder one artifact; to change that, first run: fileswarm unsubscribe "
+                        + ShellWord.of(existing.reference()));
+    }
+
+    /** Takes the word by which {@code unsubscribe} finds the hidden subscription. */
+    static AgentException hidden(Subscription stored, String word) {
+        return new AgentException(
+                ErrorCode.SUBSCRIPTION_CONFLICT,
+                "this would replace the stored subscription to " + stored.reference() + " in " + stored.folder()
+                        + ", which an entry in config.toml hides",
+                "to give it up, first run: fileswarm unsubscribe " + ShellWord.of(word));
     }
 }

@@ -65,10 +65,22 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
 
     /** The subscriptions in effect, by reference. */
     List<Subscription> all() {
-        Stream<Subscription> visible =
-                stored.stream().filter(own -> configured.stream().noneMatch(other -> own.conflictsWith(other)));
+        Stream<Subscription> visible = stored.stream().filter(own -> !isHidden(own));
         return Stream.concat(configured.stream(), visible)
                 .sorted(Comparator.comparing(Subscription::reference))
+                .toList();
+    }
+
+    private boolean isHidden(Subscription own) {
+        return configured.stream().anyMatch(own::conflictsWith);
+    }
+
+    /** The stored subscriptions that an entry of the settings hides. */
+    private List<Subscription> hiddenBy(Subscription subscription) {
+        return stored.stream()
+                .filter(own -> configured.contains(subscription)
+                        && own.conflictsWith(subscription)
+                        && !own.equals(subscription))
                 .toList();
     }
 
@@ -82,15 +94,24 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                     other.folder().equals(added.folder()) && other.pattern().hasArtifactsOf(added.pattern());
             if (!isReplaced) throw SubscriptionErrors.conflict(other);
         }
+        for (Subscription hidden : stored) {
+            if (isHidden(hidden) && hidden.conflictsWith(added))
+                throw SubscriptionErrors.hidden(
+                        hidden,
+                        configured.stream().anyMatch(other -> other.folder().equals(hidden.folder()))
+                                ? hidden.reference()
+                                : hidden.folder());
+        }
         return new SubscriptionList(
                 configured,
-                Stream.concat(without(added).stored.stream(), Stream.of(added)).toList());
+                Stream.concat(stored.stream().filter(other -> !other.conflictsWith(added)), Stream.of(added))
+                        .toList());
     }
 
     SubscriptionList without(Subscription removed) {
         return new SubscriptionList(
                 configured,
-                stored.stream().filter(other -> !other.conflictsWith(removed)).toList());
+                stored.stream().filter(other -> !other.equals(removed)).toList());
     }
 
     /** Finds the stored subscription with a pattern or a folder. A pattern without a tag will do if only one tag is followed. */
@@ -115,8 +136,10 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         }
     }
 
+    /** Hidden subscriptions match only if none in effect does. */
     private List<Subscription> where(Predicate<Subscription> condition) {
-        return all().stream().filter(condition).toList();
+        List<Subscription> inEffect = all().stream().filter(condition).toList();
+        return inEffect.isEmpty() ? stored.stream().filter(condition).toList() : inEffect;
     }
 
     /** Describes the subscriptions by their folders alone, for a home whose agent is not following them. */
@@ -126,13 +149,17 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         for (Subscription subscription : all()) {
             List<ArtifactName> names = Followers.knownArtifacts(subscription);
             if (names.isEmpty()) statuses.add(emptyStatus(subscription, idle));
-            for (ArtifactName name : names) statuses.add(status(subscription, name, null, idle));
+            for (ArtifactName name : names) statuses.add(status(subscription, name, null, idle, List.of()));
         }
         return statuses;
     }
 
     SubscriptionStatus status(
-            Subscription subscription, ArtifactName name, @Nullable Long wanted, SubscriberProgress progress) {
+            Subscription subscription,
+            ArtifactName name,
+            @Nullable Long wanted,
+            SubscriberProgress progress,
+            List<SubscriptionStatus.Leftover> leftovers) {
         Path folder = subscription.folderOf(name);
         return new SubscriptionStatus(
                 subscription,
@@ -141,7 +168,9 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 folder.toString(),
                 SubscribedFolder.linkedVersion(folder).orElse(null),
                 wanted,
-                progress);
+                progress,
+                leftovers,
+                hiddenBy(subscription));
     }
 
     /** The status of a wildcard that covers nothing yet. */
@@ -153,6 +182,8 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 subscription.folder(),
                 null,
                 null,
-                progress);
+                progress,
+                List.of(),
+                hiddenBy(subscription));
     }
 }

@@ -23,7 +23,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
 
     private final Path home;
     private final Artifacts artifacts;
+    private final KnownFolders known;
     private final Followers followers;
     private final Reporter reporter;
     private final TrackerSync sync;
@@ -45,6 +48,9 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     private volatile SubscriptionList list;
 
     private volatile boolean isFollowing;
+
+    /** For a subscription that may be mistyped, a question that names a similar artifact or tag. */
+    private final Map<TagPattern, String> hints = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private boolean isClosed;
@@ -66,9 +72,10 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         this.home = home;
         this.artifacts = artifacts;
         this.list = SubscriptionList.load(home, configured);
+        this.known = new KnownFolders(home);
         Semaphore changes = new Semaphore(0);
-        this.followers = new Followers(
-                new Follower.Context(trees, new Semaphore(MAX_DOWNLOADS, /* fair= */ true), notices, changes::release));
+        this.followers = new Followers(new Follower.Context(
+                trees, artifacts, known, new Semaphore(MAX_DOWNLOADS, /* fair= */ true), notices, changes::release));
         this.reporter = new Reporter(tracker, followers, changes);
         this.sync = new TrackerSync(tracker, artifacts, followers, reporter, notices);
     }
@@ -100,15 +107,27 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         SubscriptionList after = before.with(subscription);
         artifacts.pinOwner(subscription.pattern().owner());
         requireFolder(subscription);
+        known.setUp(subscription);
         change(after, subscription);
         try {
             sync.sync();
+            findHint(subscription.pattern());
         } catch (TrackerException e) {
             if (e.isPassing()) return;
             change(before, null);
             throw SubscriptionErrors.of(e);
         } finally {
             startLoops();
+        }
+    }
+
+    private void findHint(TagPattern pattern) throws IOException {
+        hints.remove(pattern);
+        if (pattern.name() == null) return;
+        try {
+            artifacts.resolve(pattern.of(pattern.name()));
+        } catch (AgentException e) {
+            if (e.advice().startsWith("did you mean")) hints.put(pattern, e.advice());
         }
     }
 
@@ -151,7 +170,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     private void change(SubscriptionList next, @Nullable Subscription retried)
             throws AgentException, IOException, InterruptedException {
         try {
-            next.save(home);
+            if (!next.equals(list) || !SubscriptionList.wasSaved(home)) next.save(home); // a retry needs no room
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         }
@@ -162,6 +181,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     private void follow(SubscriptionList next, @Nullable Subscription retried) throws InterruptedException {
         list = next;
         isFollowing = true;
+        known.retain(next.all());
         followers.follow(next.all(), retried);
         sync.setPatterns(patternsOf(next));
     }
@@ -185,11 +205,10 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     public List<SubscriptionStatus> list() {
         SubscriptionList subscriptions = list;
         if (!isFollowing) return subscriptions.statusesOnDisk();
-        SubscriberProgress unassigned = SubscriberProgress.waiting(
-                Objects.requireNonNullElse(sync.problem(), "nothing has been pushed to this tag"));
         List<Follower> all = followers.all();
         List<SubscriptionStatus> statuses = new ArrayList<>();
         for (Subscription subscription : subscriptions.all()) {
+            SubscriberProgress unassigned = SubscriberProgress.waiting(whyUnassigned(subscription));
             List<SubscriptionStatus> own = all.stream()
                     .filter(follower -> follower.subscription().equals(subscription))
                     .map(follower -> statusOf(follower, subscriptions, unassigned))
@@ -200,6 +219,13 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         return statuses;
     }
 
+    private String whyUnassigned(Subscription subscription) {
+        if (known.hasLostState(subscription)) return Reasons.lostState(subscription);
+        String hint = hints.get(subscription.pattern());
+        return Objects.requireNonNullElse(
+                sync.problem(), "nothing has been pushed to this tag" + (hint == null ? "" : "; " + hint));
+    }
+
     private static SubscriptionStatus statusOf(
             Follower follower, SubscriptionList subscriptions, SubscriberProgress unassigned) {
         FollowerStatus.Snapshot status = follower.status().snapshot();
@@ -208,7 +234,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                 follower.subscription(),
                 follower.reference().name(),
                 goal == null ? null : goal.version().number(),
-                goal == null && status.refused() == null ? unassigned : status.progress());
+                goal == null && status.refused() == null ? unassigned : status.progress(),
+                status.leftovers());
     }
 
     @Override

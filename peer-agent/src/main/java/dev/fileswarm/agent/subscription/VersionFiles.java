@@ -3,6 +3,7 @@ package dev.fileswarm.agent.subscription;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreePaths;
 import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.LeasedCopy;
@@ -10,68 +11,95 @@ import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Optional;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Works on the files of a downloaded version, guided by the record from which it is seeded. Follows no symbolic link. */
+/** Compares the files of a downloaded version with its index, and works on the unchanged ones. Follows no symbolic link. */
 final class VersionFiles implements AutoCloseable {
-    private static final Set<PosixFilePermission> WRITE =
-            Set.of(PosixFilePermission.OWNER_WRITE, PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
-
-    private final LeasedCopy copy;
-    private final Path root;
-
-    private VersionFiles(LeasedCopy copy, Path root) {
-        this.copy = copy;
-        this.root = root;
+    enum Finding {
+        INTACT,
+        MISSING,
+        EDITED
     }
 
-    /** Returns empty if the version is missing, or the agent has no record of it, as after {@code withdraw}. */
-    static Optional<VersionFiles> open(HeldTrees held, SubscribedFolder folder, FolderRecord.Version version)
+    /** Hears of entries in index order. */
+    interface Visitor {
+        void visit(TreeEntry entry, Path path, Finding finding) throws IOException;
+    }
+
+    private final TreeIndex index;
+    private final Path root;
+    private final ContentCheck contents;
+
+    /** The record from which the copy is seeded. Files that it vouches for are not hashed. */
+    private final @Nullable LeasedCopy record;
+
+    private VersionFiles(TreeIndex index, Path root, ContentCheck contents, @Nullable LeasedCopy record) {
+        this.index = index;
+        this.root = root;
+        this.contents = contents;
+        this.record = record;
+    }
+
+    /** Returns null if the version is missing, or the agent has no record of it, as after {@code withdraw}. */
+    static @Nullable VersionFiles recorded(
+            HeldTrees held, SubscribedFolder folder, FolderRecord.Version version, ContentCheck contents)
             throws IOException {
         Path root = folder.rootOf(version);
         if (Files.isSymbolicLink(folder.folderOf(version.number()))
                 || Files.isSymbolicLink(root)
-                || !Files.exists(root)) {
-            return Optional.empty();
-        }
+                || !Files.exists(root)) return null;
         return held.downloadedTo(root, copy -> copy.tree().equals(version.tree()))
-                .map(copy -> new VersionFiles(copy, root));
+                .map(copy -> new VersionFiles(copy.index(), root, contents, copy))
+                .orElse(null);
     }
 
-    /** Whether every entry is as it was downloaded, judging files by their size, mtime and inode. */
-    boolean isIntact() throws IOException {
-        for (TreeEntry entry : copy.index().entries()) {
-            if (!isUnchanged(entry)) return false;
-        }
-        return true;
+    /** Judges every file by its hash. */
+    static VersionFiles unrecorded(Path indexFile, Path root, ContentCheck contents) throws IOException {
+        return new VersionFiles(TreeIndex.open(indexFile), root, contents, null);
     }
 
-    /** Makes the files read-only, since other versions may share them. */
-    void seal() throws IOException {
-        for (TreeEntry.File file : copy.index().files()) {
-            if (!isUnchanged(file)) continue;
-            Set<PosixFilePermission> permissions =
-                    Files.getPosixFilePermissions(locate(file), LinkOption.NOFOLLOW_LINKS);
-            if (permissions.removeAll(WRITE)) Files.setPosixFilePermissions(locate(file), permissions);
-        }
+    Path locate(TreeEntry entry) {
+        return BodyRange.locate(index, root, entry);
+    }
+
+    Changes changes() throws IOException, InterruptedException {
+        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
+        walk((entry, _, finding) -> {
+            if (finding == Finding.MISSING) changes.missing().add(entry);
+            if (finding == Finding.EDITED) changes.edited().add(entry);
+        });
+        return changes;
+    }
+
+    /**
+     * Makes the files read-only, since other versions may share them, and keeps the modes that were tightened in another copy.
+     *
+     * @param former the real path of the root of that copy; null for none
+     */
+    void seal(@Nullable Path former) throws IOException, InterruptedException {
+        walk((entry, path, finding) -> {
+            if (finding != Finding.INTACT || entry instanceof TreeEntry.Link) return;
+            Modes.seal(path, former == null ? null : BodyRange.locate(index, former, entry));
+        });
     }
 
     /** Deletes the unchanged entries. Files that were added or edited stay, with the folders above them. */
-    void delete() throws IOException {
+    void delete() throws IOException, InterruptedException {
         Deque<Path> folders = new ArrayDeque<>();
-        String replacedFolder = null;
-        for (TreeEntry entry : copy.index().entries()) {
-            if (replacedFolder != null && TreePaths.isBelow(entry.path(), replacedFolder)) continue;
-            if (!isUnchanged(entry)) replacedFolder = entry.path();
-            else if (entry instanceof TreeEntry.Folder) folders.push(locate(entry));
-            else Files.delete(locate(entry));
+        try (Modes.Unlocked unlocked = new Modes.Unlocked()) {
+            walk((entry, path, finding) -> {
+                if (finding != Finding.INTACT) return;
+                unlocked.parentOf(path);
+                if (entry instanceof TreeEntry.Folder) folders.push(path);
+                else Files.delete(path);
+            });
+            for (Path folder : folders) deleteIfEmpty(folder);
         }
-        for (Path folder : folders) deleteIfEmpty(folder);
     }
 
     /** Returns whether the folder is gone. */
@@ -86,25 +114,43 @@ final class VersionFiles implements AutoCloseable {
         }
     }
 
-    private boolean isUnchanged(TreeEntry entry) throws IOException {
-        Path path = locate(entry);
-        return switch (entry) {
-            case TreeEntry.Folder _ -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
-            case TreeEntry.Link link ->
-                Files.isSymbolicLink(path)
-                        && Files.readSymbolicLink(path).toString().equals(link.target());
-            case TreeEntry.File file ->
-                copy.findUnchanged(file).isPresent()
-                        && FileStatus.of(path, LinkOption.NOFOLLOW_LINKS).isExecutable() == file.isExecutable();
-        };
+    /** Visits every entry but those below a folder that something else has replaced. */
+    void walk(Visitor visitor) throws IOException, InterruptedException {
+        String replaced = null;
+        for (TreeEntry entry : index.entries()) {
+            if (replaced != null && TreePaths.isBelow(entry.path(), replaced)) continue;
+            Finding finding = examine(entry);
+            if (finding == Finding.EDITED) replaced = entry.path();
+            visitor.visit(entry, locate(entry), finding);
+        }
     }
 
-    private Path locate(TreeEntry entry) {
-        return BodyRange.locate(copy.index(), root, entry);
+    /** A mode is the machine's own business, except that a program must stay executable. */
+    private Finding examine(TreeEntry entry) throws IOException, InterruptedException {
+        Path path = locate(entry);
+        FileStatus status;
+        try {
+            status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
+        } catch (NoSuchFileException e) {
+            return Finding.MISSING;
+        }
+        boolean isIntact = switch (entry) {
+            case TreeEntry.Folder _ -> status.kind() == FileStatus.Kind.FOLDER;
+            case TreeEntry.Link link ->
+                status.kind() == FileStatus.Kind.LINK
+                        && Files.readSymbolicLink(path).toString().equals(link.target());
+            case TreeEntry.File file ->
+                status.kind() == FileStatus.Kind.FILE
+                        && (status.isExecutable() || !file.isExecutable())
+                        && ((record != null && record.findUnchanged(file).isPresent())
+                                || contents.has(path, status.identity(), file.content()));
+        };
+        return isIntact ? Finding.INTACT : Finding.EDITED;
     }
 
     @Override
-    public void close() {
-        copy.close();
+    public void close() throws IOException {
+        if (record == null) index.close();
+        else record.close();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Keeps folders at the versions that tags point to (docs/rollouts.md). {@link dev.fileswarm.agent.subscription.Subscriptions}
+ * Keeps folders at the versions that tags point to (docs/reference/rollouts.md). {@link dev.fileswarm.agent.subscription.Subscriptions}
  * is the entry point. A {@code TrackerSync} reads and verifies what the tracker assigns, one {@code Follower} for each
  * artifact downloads it and switches to it, and a {@code Reporter} tells the tracker how they stand.
  *

@@ -133,6 +133,33 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void a_stored_subscription_that_the_settings_hide_is_named_and_not_replaced() throws IOException {
+        CommandLineRunner ben = homes.registered("ben");
+        Files.writeString(ben.home().resolve("subscriptions.json"), """
+                {"format":1,"subscriptions":[{"reference":"anna/old","folder":"%s","keep":2,"maxBytes":null,
+                "onUpdate":"./restart","hookTimeoutSeconds":300,"outsideLinks":false}]}""".formatted(into));
+        configure(ben, "[[subscription]]\nartifact = \"anna/app\"\ninto = \"~/srv\"\n");
+        homes.start(ben, "ben");
+
+        assertThat(ben.run("subscriptions").err())
+                .contains("anna/app in config.toml hides the stored subscription to anna/old in " + into);
+        assertThat(ben.run("subscribe", "anna/old", "--into", "other").err())
+                .contains("would replace the stored subscription", "unsubscribe anna/old");
+
+        AgentHomes.succeed(ben, "unsubscribe", "anna/old");
+        AgentHomes.succeed(ben, "subscribe", "anna/old", "--into", "other");
+        assertThat(ben.run("subscriptions").err()).doesNotContain("hides");
+    }
+
+    @Test
+    void a_mistyped_name_or_tag_gets_a_hint() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+
+        assertThat(ben.run("subscribe", "anna/apq", "--into", "a").err()).contains("did you mean anna/app?");
+        assertThat(ben.run("subscribe", "anna/app:latst", "--into", "b").err()).contains("did you mean anna/app?");
+    }
+
+    @Test
     void an_invalid_table_is_named_with_its_line() throws IOException {
         CommandLineRunner ben = homes.registered("ben");
         Path file = ben.home().resolve("config.toml");

@@ -82,7 +82,7 @@ class SubscriberTrustTest extends SubscriberFixture {
 
         awaitReport("failed");
         assertThat((String) tracker.lastReport().get("reason")).contains("different key");
-        assertThat(into).isEmptyDirectory();
+        assertThat(into.resolve("versions")).doesNotExist();
     }
 
     private void assertRefused(String reason) throws Exception {

@@ -1,9 +1,13 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +32,25 @@ final class StatusRows {
         fields.put("maxSize", subscription.maxBytes());
         fields.put("onUpdate", subscription.onUpdate());
         fields.put("configured", status.configured());
+        if (!status.leftovers().isEmpty())
+            fields.put(
+                    "leftovers",
+                    status.leftovers().stream().map(RecordFields::of).toList());
         return fields;
+    }
+
+    /** The lines that explain a status below the table. */
+    static List<String> notes(SubscriptionStatus status) {
+        List<String> notes = new ArrayList<>();
+        if (status.progress().reason() != null)
+            notes.add(status.artifact() + ": " + status.progress().reason());
+        for (SubscriptionStatus.Leftover left : status.leftovers())
+            notes.add(status.artifact() + ": kept " + left.folder() + " (" + Sizes.of(left.bytes()) + "): "
+                    + left.reason());
+        for (Subscription hidden : status.hidden())
+            notes.add(status.subscription().reference() + " in config.toml hides the stored subscription to "
+                    + hidden.reference() + " in " + hidden.folder());
+        return notes;
     }
 
     /** Such as {@code v7}, or {@code v6 -> v7} during an update. */

@@ -33,10 +33,11 @@ public final class SubscriptionsCommand extends Command {
                     status.folder());
         }
         table.print("no subscriptions");
-        for (SubscriptionStatus status : statuses) {
-            String reason = status.progress().reason();
-            if (reason != null && !output().isJson()) output().note(status.artifact() + ": " + reason);
-        }
+        if (!output().isJson())
+            statuses.stream()
+                    .flatMap(status -> StatusRows.notes(status).stream())
+                    .distinct()
+                    .forEach(output()::note);
         output().result(Map.of("count", statuses.size()));
         return ExitStatus.OK;
     }

@@ -1,0 +1,30 @@
+package dev.fileswarm.agent.subscription;
+
+import dev.fileswarm.agent.tree.TreeEntry;
+import dev.fileswarm.agent.tree.TreePaths;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * How the folder of a version differs from the version, in index order. Added files do not count.
+ *
+ * @param edited the entries in whose place there is something else, which is the user's
+ */
+record Changes(List<TreeEntry> missing, List<TreeEntry> edited) {
+    static final Changes NONE = new Changes(List.of(), List.of());
+
+    private static final int MAX_NAMED = 3;
+
+    boolean isEmpty() {
+        return missing.isEmpty() && edited.isEmpty();
+    }
+
+    /** Such as {@code "a", "b", "c" and 2 more}. */
+    static String name(List<TreeEntry> entries) {
+        String named = entries.stream()
+                .limit(MAX_NAMED)
+                .map(entry -> TreePaths.quote(entry.path()))
+                .collect(Collectors.joining(", "));
+        return entries.size() > MAX_NAMED ? named + " and " + (entries.size() - MAX_NAMED) + " more" : named;
+    }
+}
