@@ -66,6 +66,7 @@ class ArchitectureTest {
             Map.entry("wire", Set.of("model")),
             Map.entry("store", Set.of("model", "hash", "time")),
             Map.entry("tracker", Set.of("model", "time")),
+            Map.entry("rollout", Set.of("service", "tracker", "model")),
             Map.entry("selection", Set.of("model")),
             Map.entry("diagnosis", Set.of("model")),
             Map.entry("transport", Set.of("wire", "model", "time")),
@@ -129,6 +130,7 @@ class ArchitectureTest {
             Map.entry(
                     "daemon",
                     Set.of(
+                            "rollout",
                             "subscription",
                             "gateway",
                             "gateway.cache",
@@ -244,7 +246,7 @@ class ArchitectureTest {
             topic("account", "shell", "localapi", "daemon", "store", "transfer", "transport"),
             topic("gateway", "cli.command.agent", "gateway"),
             topic("agent", "gateway", "demo", "page", "localapi", "daemon", "transport", "transport.tcp"),
-            topic("rollout"),
+            topic("rollout", "rollout", "localapi"),
             topic(
                     "share",
                     "cli.command.rollout",

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public enum TrackerFeature {
     /** Registering and signing in take the agent's version. */
-    AGENT_VERSION("agent-version");
+    AGENT_VERSION("agent-version"),
+
+    /** A subscriber's report takes the highest version number that it has verified. */
+    HIGHEST_VERSION("highest-version");
 
     private final String listedName;
 
