@@ -50,12 +50,12 @@ class ArchitectureTest {
             Map.entry(
                     "tree.share",
                     Set.of(
+                            "library",
                             "tree.reuse",
                             "tree.staging",
                             "tree.scan",
                             "tree",
                             "artifact",
-                            "offer",
                             "people",
                             "service",
                             "serve",
@@ -77,7 +77,8 @@ class ArchitectureTest {
             Map.entry(
                     "download.engine",
                     Set.of("selection", "diagnosis", "store", "hash", "transfer", "wire", "model", "time")),
-            Map.entry("serve", Set.of("store", "hash", "transfer", "model", "time")),
+            Map.entry("library", Set.of("tree", "store", "hash", "transfer", "model")),
+            Map.entry("serve", Set.of("library", "store", "hash", "transfer", "model", "time")),
             Map.entry("chat", Set.of("session", "transfer", "transport", "wire", "model", "time")),
             Map.entry(
                     "service",
@@ -96,7 +97,17 @@ class ArchitectureTest {
                     Set.of("service", "chat", "store", "tracker", "transfer", "transport", "wire", "model", "time")),
             Map.entry(
                     "offer",
-                    Set.of("service", "people", "serve", "store", "hash", "tracker", "transfer", "model", "time")),
+                    Set.of(
+                            "library",
+                            "service",
+                            "people",
+                            "serve",
+                            "store",
+                            "hash",
+                            "tracker",
+                            "transfer",
+                            "model",
+                            "time")),
             Map.entry(
                     "download.job",
                     Set.of(
@@ -110,6 +121,7 @@ class ArchitectureTest {
             Map.entry(
                     "download.targets",
                     Set.of(
+                            "library",
                             "selection",
                             "tree.share",
                             "tree.reuse",
@@ -117,7 +129,6 @@ class ArchitectureTest {
                             "tree.scan",
                             "tree",
                             "service",
-                            "offer",
                             "download.engine",
                             "diagnosis",
                             "serve",
@@ -131,6 +142,7 @@ class ArchitectureTest {
                     "daemon",
                     Set.of(
                             "rollout",
+                            "library",
                             "subscription",
                             "gateway",
                             "gateway.cache",
@@ -172,10 +184,9 @@ class ArchitectureTest {
             Map.entry(
                     "gateway.cache",
                     Set.of(
+                            "library",
                             "download.targets",
                             "selection",
-                            "offer",
-                            "serve",
                             "service",
                             "store",
                             "hash",
@@ -184,7 +195,9 @@ class ArchitectureTest {
                             "time")),
             Map.entry(
                     "gateway.hub", Set.of("gateway", "hub", "artifact", "tree", "service", "tracker", "model", "time")),
-            Map.entry("gateway", Set.of("gateway.cache", "artifact", "tree", "service", "store", "tracker", "model")),
+            Map.entry(
+                    "gateway",
+                    Set.of("tree.share", "gateway.cache", "artifact", "tree", "service", "store", "tracker", "model")),
             Map.entry("localapi", Set.of("service", "daemon", "store")),
             Map.entry("page", Set.of("localapi", "service", "tree.scan", "tree", "store", "model", "time")),
             Map.entry("shell", Set.of()),

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.daemon;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.download.job.JobManager;
 import dev.fileswarm.agent.download.targets.Meetings;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.AgentVersion;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.offer.ContentNames;
-import dev.fileswarm.agent.offer.Holdings;
 import dev.fileswarm.agent.offer.LeftOffers;
 import dev.fileswarm.agent.offer.OfferSync;
 import dev.fileswarm.agent.offer.SessionKeeper;
@@ -16,7 +16,7 @@ import dev.fileswarm.agent.offer.Standing;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.BanList;
 import dev.fileswarm.agent.people.People;
-import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -64,7 +64,7 @@ import dev.fileswarm.agent.transport.Traffic;
 import dev.fileswarm.agent.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.transport.tcp.TcpTransport;
 import dev.fileswarm.agent.transport.udp.DatagramTransport;
-import dev.fileswarm.agent.tree.share.TreeLibrary;
+import dev.fileswarm.agent.tree.share.SharedTrees;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.BindException;
@@ -93,6 +93,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final String trackerId;
     private final Standing standing;
     private final Library library;
+    private final SharedFiles sharedFiles;
     private final Meetings meetings = new Meetings();
     private final Traffic traffic = new Traffic(Clock.system());
     private final Lanes lanes;
@@ -101,7 +102,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final Presence presence;
     private final Shares shares;
     private final KnownPeers knownPeers;
-    private final TreeLibrary treeLibrary;
+    private final SharedTrees sharedTrees;
     private final DownloadServices services;
     private final LeftOffers leftOffers;
     private final JobManager jobs;
@@ -128,8 +129,9 @@ public final class Agent implements AgentService, AutoCloseable {
             this.bans = new BanList(catalogue, tracker);
             ContentNames names = new ContentNames(this::sharedAs);
             Sharing sharing = new Sharing(told, names);
-            this.library = opened.add(new Library(catalogue, sharing));
-            OfferSync offers = new OfferSync(tracker, settings.name(), library);
+            this.library = new Library(sharing);
+            this.sharedFiles = opened.add(new SharedFiles(catalogue, library, sharing));
+            OfferSync offers = new OfferSync(tracker, settings.name(), sharedFiles);
             this.standing = new Standing(sessions, told, offers, bans);
             told.useNames(names::of);
             Timers timers = opened.add(Timers.start("agent timers"));
@@ -149,15 +151,15 @@ public final class Agent implements AgentService, AutoCloseable {
                     opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
             people.watch(presence);
             sharing.connect(presence.announcer(), pool, offers);
-            for (SharedEntry entry : library.list()) sharing.held(entry.content());
-            this.shares = opened.add(new Shares(library, offers, standing, told));
-            Holdings holdings = new Holdings(library, sharing);
+            for (SharedEntry entry : sharedFiles.list()) library.announce(entry.content());
+            this.shares = opened.add(new Shares(sharedFiles, offers, standing, told));
+
             Path store = settings.storeFolder();
-            this.treeLibrary = opened.add(new TreeLibrary(store, holdings, told));
-            treeLibrary.restore();
-            told.useNames(content -> treeLibrary.nameOf(content).orElseGet(() -> names.of(content)));
+            this.sharedTrees = opened.add(new SharedTrees(store, library, told));
+            sharedTrees.restore();
+            told.useNames(content -> sharedTrees.nameOf(content).orElseGet(() -> names.of(content)));
             this.leftOffers =
-                    opened.add(new LeftOffers(catalogue, () -> library.countOffers() + treeLibrary.countPushed()));
+                    opened.add(new LeftOffers(catalogue, () -> sharedFiles.countOffers() + sharedTrees.countPushed()));
             Artifacts artifacts = new Artifacts(
                     tracker,
                     trackerId,
@@ -168,7 +170,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     Clock.system());
             this.services = DownloadServices.open(
                     settings,
-                    new DownloadServices.Storage(catalogue, library, sharing, holdings, treeLibrary),
+                    new DownloadServices.Storage(catalogue, library, sharedFiles, shares, sharedTrees),
                     new DownloadServices.Network(tracker, artifacts, people, pool, meetings, traffic),
                     told,
                     opened);
@@ -176,7 +178,9 @@ public final class Agent implements AgentService, AutoCloseable {
             this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
             serveLeft();
             recheckLater(opened.add(Timers.start("recheck shared files")), this::recheckFiles);
-            recheckLater(opened.add(Timers.start("recheck shared trees")), this::recheckTrees);
+            recheckLater(
+                    opened.add(Timers.start("recheck shared trees")),
+                    () -> sharedTrees.recheck(/* evenIfNotDue= */ false));
             timers.every(HostClaim.PERIOD, claim::check);
             timers.every(ExtraAddresses.CHECK_INTERVAL, extraAddresses::checkInBackground);
             timers.after(ExtraAddresses.CHECK_INTERVAL, extraAddresses::start);
@@ -265,7 +269,7 @@ public final class Agent implements AgentService, AutoCloseable {
                 standing.state(),
                 listener.port(),
                 lanes.port() == 0 ? null : (Integer) lanes.port(),
-                library.count(),
+                sharedFiles.count(),
                 runningDownloads(),
                 pool.peers().size(),
                 pool.uploadedBytes(),
@@ -292,14 +296,14 @@ public final class Agent implements AgentService, AutoCloseable {
     public List<Share> withdraw(List<String> files) throws AgentException {
         // A name or id that means an offer and a tree keeps meaning the offer; a path means everything below it.
         List<String> ofOffers = files.stream()
-                .filter(word -> !treeLibrary.has(word) || shares.has(word))
+                .filter(word -> !sharedTrees.has(word) || shares.has(word))
                 .toList();
         List<String> ofTrees = files.stream()
-                .filter(word -> word.startsWith("/") || (treeLibrary.has(word) && !shares.has(word)))
+                .filter(word -> word.startsWith("/") || (sharedTrees.has(word) && !shares.has(word)))
                 .toList();
         List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers));
-        withdrawn.addAll(treeLibrary.withdraw(ofTrees));
-        if (withdrawn.isEmpty()) treeLibrary.requireNoSnapshot(ofTrees);
+        withdrawn.addAll(sharedTrees.withdraw(ofTrees));
+        if (withdrawn.isEmpty()) sharedTrees.requireNoSnapshot(ofTrees);
         return withdrawn;
     }
 
@@ -318,14 +322,14 @@ public final class Agent implements AgentService, AutoCloseable {
     public FetchReport fetch(FetchRequest request, AgentListener told)
             throws AgentException, IOException, InterruptedException {
         noteClockSkew(told);
-        return DiskProblems.explaining(() -> jobs.fetch(request, told));
+        return jobs.start(request, told).await();
     }
 
     @Override
     public FetchReport stream(FetchRequest request, OutputStream out, AgentListener told)
             throws AgentException, IOException, InterruptedException {
         noteClockSkew(told);
-        return DiskProblems.explaining(() -> services.streams().stream(request, out, told));
+        return services.streams().start(request, out, told).await();
     }
 
     private void noteClockSkew(AgentListener told) {
@@ -417,11 +421,11 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     void recheckTrees() {
-        treeLibrary.recheck();
+        sharedTrees.recheck(/* evenIfNotDue= */ true);
     }
 
-    private void recheckFiles() {
-        library.recheck();
+    void recheckFiles() {
+        sharedFiles.recheck();
         jobs.retryAfterDiskFailures();
     }
 
@@ -474,7 +478,7 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     private List<SharedEntry> sharedAs(ContentId content) {
-        return library.sharedAs(content);
+        return sharedFiles.sharedAs(content);
     }
 
     private static AgentException inUse(AgentSettings settings) {

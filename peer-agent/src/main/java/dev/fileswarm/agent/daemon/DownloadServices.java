@@ -7,18 +7,17 @@ import dev.fileswarm.agent.download.targets.FormerFiles;
 import dev.fileswarm.agent.download.targets.HolderFinder;
 import dev.fileswarm.agent.download.targets.JobTargets;
 import dev.fileswarm.agent.download.targets.Meetings;
-import dev.fileswarm.agent.download.targets.OwnChunks;
 import dev.fileswarm.agent.download.targets.StreamDownloads;
 import dev.fileswarm.agent.download.targets.Transfers;
 import dev.fileswarm.agent.download.targets.TreeEstimates;
 import dev.fileswarm.agent.download.targets.TreeIndexes;
 import dev.fileswarm.agent.download.targets.TreeOwners;
 import dev.fileswarm.agent.download.targets.UnfinishedFiles;
-import dev.fileswarm.agent.offer.Holdings;
-import dev.fileswarm.agent.offer.Sharing;
+import dev.fileswarm.agent.library.Library;
+import dev.fileswarm.agent.offer.Shares;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.People;
-import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.store.Catalogue;
@@ -29,7 +28,8 @@ import dev.fileswarm.agent.transfer.DownLine;
 import dev.fileswarm.agent.transfer.PeerPool;
 import dev.fileswarm.agent.transport.Traffic;
 import dev.fileswarm.agent.tree.share.HeldTrees;
-import dev.fileswarm.agent.tree.share.TreeLibrary;
+import dev.fileswarm.agent.tree.share.IndexCache;
+import dev.fileswarm.agent.tree.share.SharedTrees;
 import dev.fileswarm.agent.tree.share.TreePublisher;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
 import java.io.IOException;
@@ -41,7 +41,7 @@ record DownloadServices(
         JobManager jobs, StreamDownloads streams, Trees trees, Subscriptions subscriptions, Gateways gateways) {
 
     /** What the agent keeps and serves. */
-    record Storage(Catalogue catalogue, Library library, Sharing sharing, Holdings holdings, TreeLibrary trees) {}
+    record Storage(Catalogue catalogue, Library library, SharedFiles files, Shares shares, SharedTrees trees) {}
 
     /** How the agent reaches the tracker and other peers. */
     record Network(
@@ -56,7 +56,7 @@ record DownloadServices(
     static DownloadServices open(
             AgentSettings settings, Storage storage, Network network, AgentLog log, OpenParts opened)
             throws AgentException, IOException {
-        UnfinishedFiles unfinished = opened.add(new UnfinishedFiles(storage.library(), storage.sharing()));
+        UnfinishedFiles unfinished = opened.add(new UnfinishedFiles(storage.library(), storage.files()));
         DownLine line = new DownLine(network.traffic());
         TreeOwners owners = new TreeOwners();
         HolderFinder finder = new HolderFinder(
@@ -64,16 +64,12 @@ record DownloadServices(
                 settings.name(),
                 network.pool()::peers,
                 content -> network.people().owners(content, owners.of(content)));
-        Transfers transfers = new Transfers(
-                storage.holdings(),
-                new OwnChunks(storage.library()::find),
-                finder,
-                new PoolDialer(network.pool()),
-                network.meetings(),
-                line);
+        Transfers transfers =
+                new Transfers(storage.library(), finder, new PoolDialer(network.pool()), network.meetings(), line);
 
-        TreeIndexes indexes = new TreeIndexes(settings.storeFolder().resolve("indexes"), transfers, owners);
-        HeldTrees held = new HeldTrees(storage.trees());
+        IndexCache indexCache = opened.add(new IndexCache(settings.storeFolder().resolve("indexes")));
+        TreeIndexes indexes = new TreeIndexes(indexCache, transfers, owners);
+        HeldTrees held = new HeldTrees(storage.library());
         TreeSeeder seeder = new TreeSeeder(storage.trees());
         Artifacts artifacts = network.artifacts();
         Trees trees = new Trees(
@@ -89,7 +85,8 @@ record DownloadServices(
 
         JobTargets targets = new JobTargets(unfinished, transfers, indexes, seeder, held);
         FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);
-        JobManager jobs = opened.add(new JobManager(storage.catalogue(), targets, formerFiles, line, log::say));
+        JobManager jobs = opened.add(
+                new JobManager(storage.catalogue(), targets, formerFiles, line, storage.shares()::seeded, log::say));
 
         TreeAccess access = new TreeAccess(jobs, indexes, held, seeder);
         Subscriptions subscriptions = opened.add(new Subscriptions(
@@ -102,7 +99,7 @@ record DownloadServices(
         network.people().forwardEventsTo(subscriptions);
 
         Gateways.Parts parts = new Gateways.Parts(
-                network.tracker(), network.people(), artifacts, storage.library(), storage.holdings(), transfers);
+                network.tracker(), network.people(), artifacts, storage.library(), indexCache, transfers);
         return new DownloadServices(jobs, streams, trees, subscriptions, opened.add(new Gateways(settings, parts)));
     }
 }

@@ -15,8 +15,7 @@ import dev.fileswarm.agent.gateway.OfferedFiles;
 import dev.fileswarm.agent.gateway.Route;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubRoutes;
-import dev.fileswarm.agent.offer.Holdings;
-import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.LinkRequest;
@@ -25,6 +24,7 @@ import dev.fileswarm.agent.service.SignedLink;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.transport.tcp.MachineAddresses;
+import dev.fileswarm.agent.tree.share.IndexCache;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             PeopleService people,
             Artifacts artifacts,
             Library library,
-            Holdings holdings,
+            IndexCache indexes,
             Transfers transfers) {}
 
     private record Running(Links links, ContentReader reader) {}
@@ -73,15 +73,15 @@ public final class Gateways implements GatewayService, AutoCloseable {
             GatewayFolder folder = GatewayFolder.open(agent.storeFolder());
             String token = folder.token();
             Path scratch = folder.emptiedScratch();
-            ContentReader.Swarm swarm = new ContentReader.Swarm(
-                    parts.library(), parts.holdings(), new OnDemandTransfers(parts.transfers()));
+            ContentReader.Swarm swarm =
+                    new ContentReader.Swarm(parts.library(), new OnDemandTransfers(parts.transfers()));
             ContentReader reader = opened.add(new ContentReader(
                     folder.cache(),
                     scratch,
                     settings.cacheBytes(),
                     settings.bounds().sources(),
                     swarm));
-            ArtifactReader artifacts = opened.add(new ArtifactReader(parts.artifacts(), reader, scratch));
+            ArtifactReader artifacts = new ArtifactReader(parts.artifacts(), reader, parts.indexes());
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
             List<Route> routes = List.of(

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.download.job.JobManager;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.People;
-import dev.fileswarm.agent.serve.Library;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -19,7 +19,6 @@ import dev.fileswarm.agent.service.Upload;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.transfer.ActiveUpload;
-import dev.fileswarm.agent.transfer.ContentSource;
 import dev.fileswarm.agent.transfer.PeerPool;
 import dev.fileswarm.agent.tree.share.StoredTrees;
 import java.io.IOException;
@@ -102,9 +101,7 @@ record Monitor(
 
     @Override
     public ChunkSet heldChunks(ContentId content) {
-        return library.find(content)
-                .map(ContentSource::held)
-                .orElseGet(() -> ChunkSet.none(content.layout().chunkCount()));
+        return library.held(content);
     }
 
     @Override

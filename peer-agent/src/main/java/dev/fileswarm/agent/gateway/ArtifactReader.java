@@ -2,28 +2,33 @@ package dev.fileswarm.agent.gateway;
 
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ResolvedVersion;
-import dev.fileswarm.agent.service.TreeProblems;
-import dev.fileswarm.agent.tree.InvalidIndexException;
+import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.tree.TreeId;
-import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.share.IndexCache;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 /** Resolves references and opens their trees for routes. Thread-safe. */
-public final class ArtifactReader implements AutoCloseable {
+public final class ArtifactReader {
     private final Artifacts artifacts;
     private final ContentReader reader;
-    private final OpenIndexes indexes;
+    private final IndexCache indexes;
     private final RecentAnswers<Reference, ResolvedVersion> answers;
 
-    public ArtifactReader(Artifacts artifacts, ContentReader reader, Path scratchFolder) {
+    public ArtifactReader(Artifacts artifacts, ContentReader reader, IndexCache indexes) {
         this.artifacts = artifacts;
         this.reader = reader;
-        this.indexes = new OpenIndexes(reader, scratchFolder);
+        this.indexes = indexes;
         this.answers = new RecentAnswers<>(artifacts::resolve, ResolvedVersion::cached);
     }
 
@@ -39,25 +44,27 @@ public final class ArtifactReader implements AutoCloseable {
 
     /** Opens the tree of a version, fetching its index if necessary. */
     public OpenTree open(ArtifactVersion version) throws AgentException, IOException, InterruptedException {
-        TreeId id = TreeId.parse(version.tree());
-        try {
-            OpenIndexes.Lease lease = indexes.lease(id);
-            TreeIndex index = lease.index();
-            if (!index.body().toString().equals(version.body())
-                    || index.totalFileBytes() != version.size()
-                    || index.fileCount() != version.files()) {
-                lease.close();
-                throw new InvalidIndexException("its body, size or number of files differs from the signed version");
-            }
-            // A cached body is useless without its index, which therefore has to be evicted after it.
-            return new OpenTree(version, lease, reader.retain(id.index()), reader);
-        } catch (InvalidIndexException e) {
-            throw TreeProblems.of(e, version.reference());
-        }
+        ContentId index = TreeId.parse(version.tree()).index();
+        TreeRequest tree = TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true);
+        IndexCache.Lease lease = indexes.open(tree, ContentId.parse(version.body()), file -> load(index, file));
+        // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
+        return new OpenTree(version, lease, reader.retain(index), reader);
     }
 
-    @Override
-    public void close() {
-        indexes.close();
+    /** Reads an index through the chunk cache, which seeds it. Concurrent requests wait for it together, and one writes it. */
+    private void load(ContentId index, Path file) throws AgentException, IOException, InterruptedException {
+        reader.copy(index, 0, index.sizeBytes(), _ -> {});
+        synchronized (this) {
+            if (Files.exists(file)) return;
+            Path partial = Files.createTempFile(file.getParent(), ".index", null);
+            try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                reader.copy(index, 0, index.sizeBytes(), bytes -> {
+                    while (bytes.hasRemaining()) channel.write(bytes);
+                });
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        }
     }
 }

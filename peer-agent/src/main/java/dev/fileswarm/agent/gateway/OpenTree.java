@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreePaths;
+import dev.fileswarm.agent.tree.share.IndexCache;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -21,13 +22,13 @@ public final class OpenTree implements AutoCloseable {
     private static final int MAX_LINKS_FOLLOWED = 40;
 
     private final ArtifactVersion version;
-    private final OpenIndexes.Lease lease;
+    private final IndexCache.Lease lease;
     private final ContentReader.Retention cachedIndex;
     private final ContentReader reader;
 
     OpenTree(
             ArtifactVersion version,
-            OpenIndexes.Lease lease,
+            IndexCache.Lease lease,
             ContentReader.Retention cachedIndex,
             ContentReader reader) {
         this.version = version;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.offer;
 
-import dev.fileswarm.agent.serve.Library;
-import dev.fileswarm.agent.serve.LibraryListener.Reason;
+import dev.fileswarm.agent.serve.SharedFiles;
+import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.OfferReport;
@@ -24,7 +24,7 @@ final class OfferBatch {
 
     private static final long GATHER_NANOS = Duration.ofMillis(500).toNanos();
 
-    private final Library library;
+    private final SharedFiles sharedFiles;
     private final OfferSync offers;
     private final Standing standing;
     private final AgentListener listener;
@@ -52,8 +52,8 @@ final class OfferBatch {
         }
     }
 
-    OfferBatch(Library library, OfferSync offers, Standing standing, AgentListener listener) {
-        this.library = library;
+    OfferBatch(SharedFiles sharedFiles, OfferSync offers, Standing standing, AgentListener listener) {
+        this.sharedFiles = sharedFiles;
         this.offers = offers;
         this.standing = standing;
         this.listener = listener;
@@ -112,14 +112,14 @@ final class OfferBatch {
         waiting.clear();
         for (Hashed hashed : untold) {
             if (hashed.isOfferedAnew()) waiting.add(hashed);
-            else if (hashed.isAsBefore()) library.putBack(hashed.former().get());
-            else library.withdraw(hashed.entry().path(), Reason.WITHDRAWN);
+            else if (hashed.isAsBefore()) sharedFiles.putBack(hashed.former().get());
+            else sharedFiles.withdraw(hashed.entry().path(), Reason.WITHDRAWN);
         }
         send();
     }
 
     private void share() {
-        library.addAll(unshared);
+        sharedFiles.addAll(unshared);
         unshared.clear();
     }
 

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.offer;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.people.Comparison;
-import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.store.SafeFileName;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.store.StoreException;
@@ -32,15 +32,15 @@ public final class OfferSync {
 
     private final TrackerClient tracker;
     private final PeerName self;
-    private final Library library;
+    private final SharedFiles sharedFiles;
     private final Comparison comparison = new Comparison("offer", this::compare);
 
     private record Key(ContentId content, String name) {}
 
-    public OfferSync(TrackerClient tracker, PeerName self, Library library) {
+    public OfferSync(TrackerClient tracker, PeerName self, SharedFiles sharedFiles) {
         this.tracker = tracker;
         this.self = self;
-        this.library = library;
+        this.sharedFiles = sharedFiles;
     }
 
     /** What brings the tracker's list up to date. */
@@ -73,7 +73,7 @@ public final class OfferSync {
     /** Takes an offer back, now or when the tracker is back, unless another shared file still stands for it. */
     void withdraw(SharedEntry entry) throws TrackerException {
         if (!entry.isOffered()) return;
-        boolean stillOffered = library.sharedAs(entry.content()).stream()
+        boolean stillOffered = sharedFiles.sharedAs(entry.content()).stream()
                 .anyMatch(other -> other.isOffered() && other.name().equals(entry.name()));
         if (stillOffered) return;
         try {
@@ -89,7 +89,7 @@ public final class OfferSync {
         Set<Key> listed = listed();
         List<SharedEntry> missing = new ArrayList<>();
         Set<Key> wanted = new HashSet<>();
-        for (SharedEntry entry : library.list()) {
+        for (SharedEntry entry : sharedFiles.list()) {
             if (!entry.isOffered() || !isTaken(entry.name())) continue;
             Key key = new Key(entry.content(), entry.name());
             if (wanted.add(key) && !listed.contains(key)) missing.add(entry);

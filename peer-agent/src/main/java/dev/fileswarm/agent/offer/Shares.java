@@ -4,8 +4,8 @@ import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.serve.FolderScan;
-import dev.fileswarm.agent.serve.Library;
-import dev.fileswarm.agent.serve.LibraryListener.Reason;
+import dev.fileswarm.agent.serve.SharedFiles;
+import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.serve.SharedFolder;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
@@ -41,24 +41,32 @@ public final class Shares implements AutoCloseable {
             "nothing to offer (links, pipes, dot files and Fileswarm's own files are skipped) in ";
     private static final Duration QUIET = Duration.ofMillis(500);
 
-    private final Library library;
+    private final SharedFiles sharedFiles;
     private final OfferSync offers;
     private final Standing standing;
     private final AgentLog people;
     private final List<SharedFolder> watched = new CopyOnWriteArrayList<>();
 
-    public Shares(Library library, OfferSync offers, Standing standing, AgentLog people) {
-        this.library = library;
+    public Shares(SharedFiles sharedFiles, OfferSync offers, Standing standing, AgentLog people) {
+        this.sharedFiles = sharedFiles;
         this.offers = offers;
         this.standing = standing;
         this.people = people;
     }
 
     public List<Share> list() {
-        return library.list().stream()
+        return sharedFiles.list().stream()
                 .filter(SharedEntry::isOffered)
                 .map(Shares::share)
                 .sorted(Comparator.comparing(Share::name).thenComparing(Share::path))
+                .toList();
+    }
+
+    /** Returns the downloaded files that are served without being offered. */
+    public List<Share> seeded() {
+        return sharedFiles.list().stream()
+                .filter(entry -> !entry.isOffered())
+                .map(Shares::share)
                 .toList();
     }
 
@@ -67,7 +75,7 @@ public final class Shares implements AutoCloseable {
      * was not told as offered is not.
      */
     public OfferReport offer(OfferRequest request, AgentListener listener) throws InterruptedException, AgentException {
-        OfferBatch batch = new OfferBatch(library, offers, standing, listener);
+        OfferBatch batch = new OfferBatch(sharedFiles, offers, standing, listener);
         try {
             for (String path : request.paths()) {
                 for (Path file : files(Path.of(path), batch)) {
@@ -94,9 +102,9 @@ public final class Shares implements AutoCloseable {
 
     /** Stops serving offered and downloaded files: each word is a path, a name, or a content id or its beginning. */
     public List<Share> withdraw(List<String> words) throws AgentException {
-        return new OfferWords(library.listWithAway())
+        return new OfferWords(sharedFiles.listWithAway())
                 .find(words).stream()
-                        .map(entry -> library.withdraw(entry.path(), Reason.WITHDRAWN))
+                        .map(entry -> sharedFiles.withdraw(entry.path(), Reason.WITHDRAWN))
                         .flatMap(Optional::stream)
                         .map(Shares::share)
                         .toList();
@@ -104,7 +112,9 @@ public final class Shares implements AutoCloseable {
 
     /** Whether a word of {@link #withdraw} means an offer. */
     public boolean has(String word) {
-        return !new OfferWords(library.listWithAway()).meantByAnySpelling(word).isEmpty();
+        return !new OfferWords(sharedFiles.listWithAway())
+                .meantByAnySpelling(word)
+                .isEmpty();
     }
 
     private static List<Path> files(Path path, OfferBatch batch) throws AgentException {
@@ -123,9 +133,9 @@ public final class Shares implements AutoCloseable {
         String name = file.getFileName().toString();
         try {
             HashProgress progress = (done, total) -> batch.tell(new AgentEvent.Hashing(name, done, total));
-            Optional<SharedEntry> former = library.shared(file);
+            Optional<SharedEntry> former = sharedFiles.shared(file);
             if (Files.size(file) >= BIG_BYTES) batch.send(); // the files before it do not wait for its end
-            batch.add(library.prepare(file, name, layoutOf(request), request.sha1(), progress), former);
+            batch.add(sharedFiles.prepare(file, name, layoutOf(request), request.sha1(), progress), former);
         } catch (IOException | IllegalArgumentException e) {
             batch.refuse(file, "file-refused", why(e));
         }
@@ -159,7 +169,7 @@ public final class Shares implements AutoCloseable {
     /** Offers what comes into the folder from now on, and withdraws what goes. */
     private void watch(Path folder) throws AgentException {
         try {
-            watched.add(SharedFolder.open(library, folder, QUIET, new SharedFolder.Listener() {
+            watched.add(SharedFolder.open(sharedFiles, folder, QUIET, new SharedFolder.Listener() {
                 @Override
                 public void shared(SharedEntry entry) {
                     offerQuietly(entry);

@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.offer;
 
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.people.AgentLog;
-import dev.fileswarm.agent.serve.LibraryListener;
-import dev.fileswarm.agent.serve.LibraryListener.Reason;
+import dev.fileswarm.agent.serve.SharedFilesListener;
+import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.tracker.Announcer;
@@ -16,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Announces what the library gains and loses, to the tracker and to linked peers. */
-public final class Sharing implements LibraryListener {
+public final class Sharing implements Library.Announcements, SharedFilesListener {
     private static final Logger log = LoggerFactory.getLogger(Sharing.class);
 
     /** Each withdrawal takes a connection to the tracker, and a folder may have thousands of files. */
@@ -41,36 +42,26 @@ public final class Sharing implements LibraryListener {
         offers = newOffers;
     }
 
-    /** A content is held completely from now on. */
-    public void held(ContentId content) {
-        held(content, ChunkSet.all(content.layout().chunkCount()));
-    }
-
-    /** Chunks are held from now on that nobody heard of one by one. */
+    @Override
     public void held(ContentId content, ChunkSet chunks) {
-        holds(content, chunks);
+        announcer.hold(content, chunks);
         pool.holdingChanged(content);
     }
 
-    /** Tells the tracker what is held of a content. */
-    public void holds(ContentId content, ChunkSet chunks) {
+    @Override
+    public void progressed(ContentId content, ChunkSet chunks) {
         announcer.hold(content, chunks);
     }
 
-    /** Tells linked peers that a chunk was verified. */
+    @Override
     public void verified(ContentId content, ChunkIndex chunk) {
         pool.chunkVerified(content, chunk);
     }
 
     @Override
-    public void offered(SharedEntry entry) {
-        held(entry.content());
-    }
-
-    @Override
     public void back(SharedEntry entry) {
         log.info("{} is back", entry.name());
-        held(entry.content());
+
         if (entry.isOffered()) offers.comparison().due();
     }
 

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.serve;
 
 import dev.fileswarm.agent.hash.FileStamp;
+import dev.fileswarm.agent.library.FileCheck;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.SharedEntry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +17,6 @@ import java.util.function.Consumer;
  * keeps what is known of them for a while: hashing all of a disk again takes hours.
  */
 final class AwayFiles {
-    private static final Duration KEPT = Duration.ofDays(30);
 
     private final Catalogue catalogue;
 
@@ -50,7 +49,7 @@ final class AwayFiles {
      * @param lost takes each that has been away for too long
      */
     void look(Consumer<SharedEntry> back, Consumer<SharedEntry> lost) {
-        long lostMillis = System.currentTimeMillis() - KEPT.toMillis();
+        long lostMillis = System.currentTimeMillis() - FileCheck.KEEP_MISSING.toMillis();
         for (Path path : List.copyOf(paths)) {
             paths.remove(path); // before it is read: it may go away again at this moment
             catalogue.shared(path).filter(SharedEntry::isAway).ifPresent(entry -> {

@@ -1,12 +1,13 @@
 package dev.fileswarm.agent.serve;
 
 import dev.fileswarm.agent.hash.FileStamp;
-import dev.fileswarm.agent.hash.HashedFile;
+import dev.fileswarm.agent.library.FileCheck;
 import dev.fileswarm.agent.store.SharedEntry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -25,7 +26,6 @@ final class DoubtedFiles {
     private static final long PAUSE_NANOS = Duration.ofMinutes(10).toNanos();
     private static final int MAX_REMEMBERED = 1_000;
 
-    private final Reader reader;
     private final BiConsumer<SharedEntry, FileStamp> onSame;
     private final Consumer<SharedEntry> onChange;
     private final LongSupplier nanos;
@@ -36,21 +36,12 @@ final class DoubtedFiles {
     /** What is to be read, the first of it now; while there is any, a thread reads. Guarded by this. */
     private final LinkedHashSet<SharedEntry> waiting = new LinkedHashSet<>();
 
-    /** Reads all of a file, in the layout of its entry. */
-    interface Reader {
-        HashedFile read(SharedEntry entry) throws IOException, InterruptedException;
-    }
-
     /**
      * @param onSame hears that a file has the bytes that it had, and its stamp now
      * @param onChange hears that it has others, or cannot be read
      */
-    DoubtedFiles(
-            Reader reader,
-            BiConsumer<SharedEntry, FileStamp> onSame,
-            Consumer<SharedEntry> onChange,
-            LongSupplier nanos) {
-        this.reader = reader;
+    DoubtedFiles(BiConsumer<SharedEntry, FileStamp> onSame, Consumer<SharedEntry> onChange, LongSupplier nanos) {
+
         this.onSame = onSame;
         this.onChange = onChange;
         this.nanos = nanos;
@@ -97,17 +88,17 @@ final class DoubtedFiles {
     }
 
     private void read(SharedEntry entry) throws InterruptedException {
-        HashedFile now;
+        Optional<FileStamp> same;
         try {
-            now = reader.read(entry);
+            same = FileCheck.rehash(entry.path(), entry.content());
         } catch (IOException e) {
             log.info("{} may have changed, and cannot be read: {}", entry.name(), e.getMessage());
             onChange.accept(entry);
             return;
         }
-        if (now.content().equals(entry.content())) {
+        if (same.isPresent()) {
             log.info("{} was rehashed and is unchanged", entry.name());
-            onSame.accept(entry, now.stamp());
+            onSame.accept(entry, same.get());
         } else {
             onChange.accept(entry);
         }

@@ -1,7 +1,8 @@
 package dev.fileswarm.agent.serve;
 
 import dev.fileswarm.agent.hash.BlockHasher;
-import dev.fileswarm.agent.hash.FileStamp;
+import dev.fileswarm.agent.library.FileCheck;
+import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
@@ -50,6 +51,10 @@ final class SharedFile implements ContentSource {
 
     SharedEntry entry() {
         return entry;
+    }
+
+    Hold hold() {
+        return new Hold(this, Hold.Reason.FILE);
     }
 
     @Override
@@ -110,16 +115,14 @@ final class SharedFile implements ContentSource {
      * @throws FileInDoubtException until it is known whether it is
      */
     void requireUnchanged() throws IOException {
-        FileStamp now;
-        try {
-            now = FileStamp.of(entry.path());
-        } catch (NoSuchFileException e) {
-            throw changed();
+        switch (FileCheck.of(entry.path(), entry.stamp()).verdict()) {
+            case UNCHANGED -> {}
+            case CHANGED, MISSING -> throw changed();
+            case TOUCHED -> {
+                doubted.touched(entry);
+                throw new FileInDoubtException(entry.name() + " was modified and is being verified");
+            }
         }
-        if (now.equals(entry.stamp())) return;
-        if (now.sizeBytes() != entry.stamp().sizeBytes()) throw changed();
-        doubted.touched(entry);
-        throw new FileInDoubtException(entry.name() + " was modified and is being verified");
     }
 
     private FileChangedException changed() {

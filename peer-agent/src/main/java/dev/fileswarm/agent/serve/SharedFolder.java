@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.serve;
 
 import dev.fileswarm.agent.hash.FileStamp;
-import dev.fileswarm.agent.serve.LibraryListener.Reason;
+import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.store.SharedEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,30 +35,31 @@ public final class SharedFolder implements AutoCloseable {
     }
 
     /** @param quiet for how long a file must not change before it is shared */
-    public static SharedFolder open(Library library, Path folder, Duration quiet, Listener listener)
+    public static SharedFolder open(SharedFiles sharedFiles, Path folder, Duration quiet, Listener listener)
             throws IOException {
-        return open(library, folder, quiet, LOOK_AGAIN, listener);
+        return open(sharedFiles, folder, quiet, LOOK_AGAIN, listener);
     }
 
     /** @param lookAgain how often all that is there is compared with the library */
-    static SharedFolder open(Library library, Path folder, Duration quiet, Duration lookAgain, Listener listener)
+    static SharedFolder open(
+            SharedFiles sharedFiles, Path folder, Duration quiet, Duration lookAgain, Listener listener)
             throws IOException {
         Path root = folder.toRealPath();
-        Follower follower = new Follower(library, root, listener);
+        Follower follower = new Follower(sharedFiles, root, listener);
         return new SharedFolder(FolderWatch.start(root, follower::known, quiet, lookAgain, follower));
     }
 
     /** For the watch's thread alone. */
     private static final class Follower implements FolderWatch.Listener {
-        private final Library library;
+        private final SharedFiles sharedFiles;
         private final Path root;
         private final Listener listener;
 
         /** Why files could not be shared, as it was told last. */
         private final Map<Path, String> refusals = new HashMap<>();
 
-        Follower(Library library, Path root, Listener listener) {
-            this.library = library;
+        Follower(SharedFiles sharedFiles, Path root, Listener listener) {
+            this.sharedFiles = sharedFiles;
             this.root = root;
             this.listener = listener;
         }
@@ -66,10 +67,11 @@ public final class SharedFolder implements AutoCloseable {
         /** What is offered of this folder, and what people withdrew. */
         Map<Path, FileStamp> known() {
             Map<Path, FileStamp> known = new HashMap<>();
-            library.list().stream()
+            sharedFiles.list().stream()
                     .filter(SharedEntry::isOffered)
                     .forEach(entry -> known.put(entry.path(), entry.stamp()));
-            known.putAll(library.withdrawnByHand()); // read last, so that what is withdrawn meanwhile is in one of them
+            known.putAll(
+                    sharedFiles.withdrawnByHand()); // read last, so that what is withdrawn meanwhile is in one of them
             known.keySet().removeIf(file -> !file.startsWith(root) || FolderScan.isHidden(root, file));
             refusals.keySet().removeIf(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));
             return known;
@@ -78,7 +80,7 @@ public final class SharedFolder implements AutoCloseable {
         @Override
         public void settled(Path file) {
             try {
-                SharedEntry entry = library.add(file);
+                SharedEntry entry = sharedFiles.add(file);
                 refusals.remove(file);
                 listener.shared(entry);
             } catch (IOException e) {
@@ -97,7 +99,7 @@ public final class SharedFolder implements AutoCloseable {
 
         @Override
         public void deleted(Path file) {
-            library.withdraw(file, Reason.DELETED);
+            sharedFiles.withdraw(file, Reason.DELETED);
         }
 
         @Override

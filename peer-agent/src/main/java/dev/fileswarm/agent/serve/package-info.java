@@ -1,8 +1,6 @@
 /**
- * What this peer offers to others: shared files and running downloads as sources of uploads, and the watching of shared
- * folders.
+ * Offered and downloaded files as holds of the library, and the watching of shared folders.
  *
- * <p>Uses {@code transfer} for the source's shape, {@code store}, {@code hash} and {@code model}. Knows no socket and no
- * tracker; whoever announces listens to the library.
+ * <p>Knows no socket and no tracker.
  */
 package dev.fileswarm.agent.serve;

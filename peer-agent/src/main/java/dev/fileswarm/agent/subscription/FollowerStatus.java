@@ -26,6 +26,9 @@ final class FollowerStatus {
     private final Runnable onChange;
 
     @GuardedBy("this")
+    private Runnable goalWatcher = () -> {};
+
+    @GuardedBy("this")
     private @Nullable Goal goal;
 
     /** Whether the follower has yet to take up the newest goal. */
@@ -67,7 +70,7 @@ final class FollowerStatus {
         if (next == null || goal == null || !next.isSameTry(goal)) progress = SubscriberProgress.waiting(null);
         goal = next;
         isNew = true;
-        notifyAll();
+        goalChanged();
         onChange.run();
     }
 
@@ -75,7 +78,7 @@ final class FollowerStatus {
     synchronized void reconsider() {
         if (isLive()) set(SubscriberProgress.waiting(null));
         isNew = true;
-        notifyAll();
+        goalChanged();
     }
 
     synchronized void beginRestoring(String reason) {
@@ -102,7 +105,19 @@ final class FollowerStatus {
 
     synchronized void stop() {
         isStopping = true;
+        goalChanged();
+    }
+
+    /** Runs an action now and whenever the goal changes, in place of the previous action. It must not block. */
+    synchronized void watchGoal(Runnable action) {
+        goalWatcher = action;
+        action.run();
+    }
+
+    @GuardedBy("this")
+    private void goalChanged() {
         notifyAll();
+        goalWatcher.run();
     }
 
     synchronized boolean isStopping() {

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.subscription;
 
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.store.PlainFiles;
@@ -26,16 +26,11 @@ final class KeptVersions {
     /** Runs the parts of staging that wait for other peers. */
     interface Downloader {
         /**
-         * Returns the result of the call.
+         * Returns the result of the task.
          *
          * @throws CancellationException if the version is no longer wanted
          */
-        <T> T run(Call<T> call) throws AgentException, IOException, InterruptedException;
-    }
-
-    /** A call that reports its progress, and ends when its thread is interrupted. */
-    interface Call<T> {
-        T make(AgentListener listener) throws AgentException, IOException, InterruptedException;
+        <T> T run(FetchHandle.Task<T> task) throws AgentException, IOException, InterruptedException;
     }
 
     private final SubscribedFolder folder;

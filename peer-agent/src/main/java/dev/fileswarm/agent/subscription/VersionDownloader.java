@@ -3,23 +3,18 @@ package dev.fileswarm.agent.subscription;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.DiskProblems;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the downloads of one version on a thread of their own, shows their progress, and ends them when it is superseded. */
+/** Runs the downloads of one version, shows their progress, and cancels them when it is superseded. */
 final class VersionDownloader implements KeptVersions.Downloader {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration BUSY_BACKOFF = Duration.ofMillis(500);
 
     /** Every download waits briefly while it connects to its sources. */
     private static final Duration STALLED_AFTER = Duration.ofSeconds(3);
@@ -27,6 +22,7 @@ final class VersionDownloader implements KeptVersions.Downloader {
     private final ArtifactVersion version;
     private final FollowerStatus status;
     private final Semaphore slots;
+    private final AtomicBoolean hasSlot = new AtomicBoolean();
     private volatile long advancedNanos;
     private volatile long doneBytes;
 
@@ -42,56 +38,38 @@ final class VersionDownloader implements KeptVersions.Downloader {
     }
 
     @Override
-    public <T> T run(KeptVersions.Call<T> call) throws AgentException, IOException, InterruptedException {
-        while (!slots.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-            requireNeeded();
-            status.showDownload(version, SubscriberProgress.waiting("other subscriptions are downloading"));
+    public <T> T run(FetchHandle.Task<T> task) throws AgentException, IOException {
+        FetchHandle<T> handle = FetchHandle.start(version.reference(), this::on, listener -> {
+            takeSlot();
+            return task.run(listener);
+        });
+        status.watchGoal(() -> {
+            if (!status.needs(version)) handle.cancel();
+        });
+        try {
+            return handle.await();
+        } catch (InterruptedException e) {
+            throw new CancellationException("the version is no longer wanted, or the agent stops");
+        } catch (AgentException | IOException e) {
+            if (!status.needs(version)) throw new CancellationException("the version is no longer wanted");
+            throw e;
+        } finally {
+            releaseSlot();
         }
-        boolean hasSlot = true;
+    }
+
+    private void takeSlot() throws InterruptedException {
+        if (!slots.tryAcquire()) {
+            status.showDownload(version, SubscriberProgress.waiting("other subscriptions are downloading"));
+            slots.acquire();
+        }
+        hasSlot.set(true);
         advancedNanos = System.nanoTime();
         show(State.DOWNLOADING, 0, null);
-        FutureTask<T> task = new FutureTask<>(() -> DiskProblems.explaining(() -> whenFree(call)));
-        Thread thread =
-                Thread.ofVirtual().name("download " + version.reference()).start(task);
-        try {
-            while (!thread.join(POLL_INTERVAL)) {
-                requireNeeded();
-                if (hasSlot && isStalled()) {
-                    hasSlot = false;
-                    slots.release();
-                }
-            }
-            return task.get();
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case AgentException failure -> throw failure;
-                case IOException failure -> throw failure;
-                case InterruptedException _ -> throw new CancellationException("the agent stops");
-                case null, default ->
-                    throw new IllegalStateException("the download of " + version.reference() + " failed", e);
-            }
-        } finally {
-            thread.interrupt();
-            thread.join();
-            if (hasSlot) slots.release();
-        }
     }
 
-    private void requireNeeded() {
-        if (!status.needs(version)) throw new CancellationException("the version is no longer wanted");
-    }
-
-    /** Waits while another download has the same content. This one then copies it locally. */
-    private <T> T whenFree(KeptVersions.Call<T> call) throws AgentException, IOException, InterruptedException {
-        while (true) {
-            try {
-                return call.make(this::on);
-            } catch (AgentException e) {
-                if (!e.is(ErrorCode.CONTENT_BEING_FETCHED) && !e.is(ErrorCode.DOWNLOAD_RUNNING)) throw e;
-                show(State.WAITING, 0, e.getMessage());
-            }
-            Thread.sleep(BUSY_BACKOFF);
-        }
+    private void releaseSlot() {
+        if (hasSlot.getAndSet(false)) slots.release();
     }
 
     private void on(AgentEvent event) {
@@ -99,6 +77,7 @@ final class VersionDownloader implements KeptVersions.Downloader {
         if (!(event instanceof AgentEvent.Progress progress)) return;
         if (progress.bytes() != doneBytes) advancedNanos = System.nanoTime();
         doneBytes = progress.bytes();
+        if (isStalled()) releaseSlot();
         if (progress.waitingFor() != null && isStalled()) show(State.WAITING, 0, progress.waitingFor());
         else show(State.DOWNLOADING, progress.bytesPerSecond(), null);
     }

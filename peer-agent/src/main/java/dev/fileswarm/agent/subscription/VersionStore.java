@@ -146,7 +146,7 @@ final class VersionStore {
     private FetchReport fetch(FetchRequest request, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         Files.createDirectories(request.folderPath());
-        return downloader.run(listener -> trees.jobs().fetch(request, listener));
+        return downloader.run(listener -> trees.jobs().start(request, listener).await());
     }
 
     void discardPartialData(Version version) throws IOException {

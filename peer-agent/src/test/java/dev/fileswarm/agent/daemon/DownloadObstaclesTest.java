@@ -8,6 +8,7 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
@@ -62,7 +63,6 @@ class DownloadObstaclesTest extends ProviderAndAgent {
         ContentId small = new ContentId(wanted.contentId().root(), ChunkLayout.standard(10));
         ContentId huge = new ContentId(wanted.contentId().root(), ChunkLayout.standard(1L << 42));
         Map.of(
-                        FetchRequest.whole(wanted.contentId(), into, "other.mkv"), "content-being-fetched",
                         FetchRequest.whole(huge, into, "huge"), "disk-full",
                         FetchRequest.whole(small, missing, "later"), "disk-failed")
                 .forEach((request, code) -> assertThatThrownBy(
@@ -250,33 +250,69 @@ class DownloadObstaclesTest extends ProviderAndAgent {
     }
 
     @Test
-    void the_same_content_under_another_name_is_refused_while_it_is_being_fetched() throws Exception {
+    void the_same_content_under_another_name_waits_and_is_then_copied_locally() throws Exception {
         CountDownLatch runs = new CountDownLatch(1);
-        CompletableFuture<FetchReport> waiting = fetch(wanted, event -> runs.countDown());
+        CompletableFuture<FetchReport> first = fetch(wanted, event -> runs.countDown());
         runs.await();
         FetchRequest other = FetchRequest.whole(wanted.contentId(), into, "other.mkv");
+        CompletableFuture<String> reason = new CompletableFuture<>();
+        CompletableFuture<FetchReport> second = fetch(other, event -> {
+            if (event instanceof AgentEvent.Progress progress) reason.complete(progress.waitingFor());
+        });
+        assertThat(reason.get()).endsWith("is being downloaded as " + wanted.target());
+        assertThat(agent.downloads().list().getLast().waitingFor()).isEqualTo(reason.get());
 
-        assertThatThrownBy(() -> agent.fetch(other, NOBODY))
-                .isInstanceOfSatisfying(
-                        AgentException.class,
-                        refused -> assertThat(refused.code()).isEqualTo("content-being-fetched"))
-                .hasMessageContaining("film.mkv");
-        assertThatThrownBy(() -> agent.stream(other, OutputStream.nullOutputStream(), NOBODY))
-                .hasMessageContaining("film.mkv");
         provider = open("provider");
-        assertThat(waiting.get().complete()).isTrue();
-        assertThat(agent.fetch(other, NOBODY).complete()).isTrue();
+
+        assertThat(first.get().complete()).isTrue();
+        assertThat(second.get().bytes()).as("fetched").isZero();
         assertThat(Files.mismatch(file, into.resolve("other.mkv"))).isEqualTo(-1);
     }
 
     @Test
-    void another_content_or_other_chunks_for_the_same_name_are_refused_while_one_is_fetched() throws Exception {
+    void a_queued_download_can_give_up_or_be_cancelled_and_takes_over_from_a_cancelled_one() throws Exception {
+        agent.downloads().begin(wanted);
+        FetchTarget target = new FetchTarget(into, "impatient.mkv", false);
+        FetchRequest impatient = new FetchRequest.File(wanted.content(), target, FetchOptions.givingUpAfter(0));
+        assertThatThrownBy(() -> agent.fetch(impatient, NOBODY))
+                .isInstanceOfSatisfying(
+                        AgentException.class, e -> assertThat(e.code()).isEqualTo("no-source"))
+                .hasMessageContaining("film.mkv");
+        agent.downloads().begin(FetchRequest.whole(wanted.contentId(), into, "second.mkv"));
+        agent.downloads().begin(FetchRequest.whole(wanted.contentId(), into, "third.mkv"));
+
+        agent.downloads().cancel(List.of("second.mkv", "film.mkv"), true);
+        provider = open("provider");
+
+        awaitState(DownloadStatus.FINISHED);
+        assertThat(Files.mismatch(file, into.resolve("third.mkv"))).isEqualTo(-1);
+        assertThat(into.toFile().list()).containsExactly("third.mkv");
+    }
+
+    @Test
+    void a_second_stream_of_a_content_is_refused_because_one_reader_may_wait_for_both() throws Exception {
+        CountDownLatch runs = new CountDownLatch(1);
+        FetchHandle<FetchReport> first = FetchHandle.start(
+                "first",
+                _ -> runs.countDown(),
+                events -> agent.stream(wanted, OutputStream.nullOutputStream(), events));
+        runs.await();
+
+        assertThatThrownBy(() -> agent.stream(wanted, OutputStream.nullOutputStream(), NOBODY))
+                .isInstanceOfSatisfying(
+                        AgentException.class, e -> assertThat(e.code()).isEqualTo("content-being-fetched"));
+        first.cancel();
+        assertThatThrownBy(first::await).isInstanceOf(InterruptedException.class);
+        assertThat(agent.status().downloads()).isZero();
+    }
+
+    @Test
+    void another_content_for_the_same_name_is_refused_while_one_is_fetched() throws Exception {
         fetch();
         Await.until(() -> agent.status().downloads() == 1);
-        FetchRequest chunk = new FetchRequest.Chunks(
-                wanted.content(), List.of(1), new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
+        ContentId other = new ContentId(wanted.contentId().root(), ChunkLayout.standard(10));
 
-        assertThatThrownBy(() -> agent.fetch(chunk, NOBODY))
+        assertThatThrownBy(() -> agent.fetch(FetchRequest.whole(other, into, "film.mkv"), NOBODY))
                 .isInstanceOfSatisfying(
                         AgentException.class, e -> assertThat(e.code()).isEqualTo("download-running"));
     }

@@ -167,7 +167,10 @@ class LeftDownloadsTest extends ProviderAndAgent {
 
         Files.move(away, into);
 
-        awaitState(DownloadStatus.FINISHED);
+        Await.until(() -> {
+            agent.recheckFiles();
+            return now().state().equals(DownloadStatus.FINISHED);
+        });
         assertThat(Files.mismatch(file, into.resolve("film.mkv"))).isEqualTo(-1);
     }
 

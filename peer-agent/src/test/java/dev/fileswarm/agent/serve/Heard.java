@@ -1,16 +1,42 @@
 package dev.fileswarm.agent.serve;
 
+import dev.fileswarm.agent.library.Hold;
+import dev.fileswarm.agent.library.Library;
+import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.SharedEntry;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A listener that writes down what it hears. */
-final class Heard implements LibraryListener {
+public final class Heard implements SharedFilesListener, Library.Announcements {
+    public final Library library = new Library(this);
+    private SharedFiles files;
     private final List<String> events = new ArrayList<>();
 
+    /** Opens the shared files of a catalogue in the library, in place of those opened before. */
+    public SharedFiles open(Catalogue catalogue) {
+        library.sources(Hold.Reason.FILE, SharedFile.class).forEach(file -> library.remove(file.hold()));
+        files = new SharedFiles(catalogue, library, this);
+        return files;
+    }
+
     @Override
-    public void offered(SharedEntry entry) {
+    public void back(SharedEntry entry) {}
+
+    @Override
+    public void progressed(ContentId content, ChunkSet chunks) {}
+
+    @Override
+    public void verified(ContentId content, ChunkIndex chunk) {}
+
+    @Override
+    public void held(ContentId content, ChunkSet chunks) {
+        List<SharedEntry> entries = files.sharedAs(content);
+        if (entries.isEmpty()) return;
+        SharedEntry entry = entries.getLast();
         add((entry.isOffered() ? "offered " : "held ") + entry.name() + " "
                 + entry.content().shortForm());
     }

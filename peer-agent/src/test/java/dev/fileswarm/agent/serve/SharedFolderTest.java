@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.hash.TestContent;
-import dev.fileswarm.agent.serve.LibraryListener.Reason;
+import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.store.SmallDisk;
@@ -38,28 +38,28 @@ class SharedFolderTest {
     private Path home;
 
     private Catalogue catalogue;
-    private Library library;
+    private SharedFiles sharedFiles;
 
     @BeforeEach
     void open() throws Exception {
         catalogue = Catalogue.open(home);
-        library = new Library(catalogue, heard);
+        sharedFiles = heard.open(catalogue);
     }
 
     @AfterEach
     void close() throws Exception {
-        library.close();
+        sharedFiles.close();
         catalogue.close();
     }
 
     private SharedFolder share() throws IOException {
-        return SharedFolder.open(library, folder, QUIET, (file, why) -> {
+        return SharedFolder.open(sharedFiles, folder, QUIET, (file, why) -> {
             throw new AssertionError(file.toString(), why);
         });
     }
 
     private SharedFolder shareAndLookAgain() throws IOException {
-        return SharedFolder.open(library, folder, QUIET, LOOK_AGAIN, (file, why) -> {
+        return SharedFolder.open(sharedFiles, folder, QUIET, LOOK_AGAIN, (file, why) -> {
             throw new AssertionError(file.toString(), why);
         });
     }
@@ -77,7 +77,7 @@ class SharedFolderTest {
         try (SharedFolder shared = share()) {
             heard.await("offered film.mkv " + content.id().shortForm());
             heard.await("offered note");
-            assertThat(library.list()).extracting(SharedEntry::name).containsExactlyInAnyOrder("film.mkv", "note");
+            assertThat(sharedFiles.list()).extracting(SharedEntry::name).containsExactlyInAnyOrder("film.mkv", "note");
             assertThat(shared).isNotNull();
         }
     }
@@ -89,7 +89,7 @@ class SharedFolderTest {
             heard.await("offered film.mkv");
             Files.delete(file);
             heard.await("withdrawn film.mkv " + content.id().shortForm() + " DELETED");
-            assertThat(library.list()).isEmpty();
+            assertThat(sharedFiles.list()).isEmpty();
             assertThat(shared).isNotNull();
         }
     }
@@ -102,7 +102,7 @@ class SharedFolderTest {
             other.writeTo(file);
             heard.await("offered film.mkv " + other.id().shortForm());
             heard.await("withdrawn film.mkv " + content.id().shortForm());
-            assertThat(library.find(content.id())).isEmpty();
+            assertThat(heard.library.find(content.id())).isEmpty();
             assertThat(shared).isNotNull();
         }
     }
@@ -136,7 +136,7 @@ class SharedFolderTest {
             heard.await("offered film.mkv " + content.id().shortForm());
             assertThat(shared).isNotNull();
         }
-        assertThat(library.list()).hasSize(1);
+        assertThat(sharedFiles.list()).hasSize(1);
     }
 
     @Test
@@ -144,9 +144,9 @@ class SharedFolderTest {
         Path gone = content.writeTo(folder.resolve("gone"));
         Path kept = other.writeTo(folder.resolve("kept"));
         Path changed = Files.writeString(folder.resolve("changed"), "before");
-        library.add(gone);
-        library.add(kept);
-        library.add(changed);
+        sharedFiles.add(gone);
+        sharedFiles.add(kept);
+        sharedFiles.add(changed);
         close();
         Files.delete(gone);
         Files.writeString(changed, "afterwards");
@@ -158,7 +158,7 @@ class SharedFolderTest {
             assertThat(shared).isNotNull();
         }
         assertThat(heard.take()).noneMatch(event -> event.contains("kept"));
-        assertThat(library.list()).extracting(SharedEntry::name).containsExactly("changed", "kept");
+        assertThat(sharedFiles.list()).extracting(SharedEntry::name).containsExactly("changed", "kept");
     }
 
     @Test
@@ -168,15 +168,16 @@ class SharedFolderTest {
         try (SharedFolder shared = shareAndLookAgain()) {
             heard.await("offered film.mkv");
             heard.await("offered note");
-            library.withdraw(withdrawn, Reason.WITHDRAWN);
+            sharedFiles.withdraw(withdrawn, Reason.WITHDRAWN);
             heard.take();
-            library.withdraw(folder.resolve("film.mkv"), Reason.DELETED); // as a look at all does while a disk is away
+            sharedFiles.withdraw(
+                    folder.resolve("film.mkv"), Reason.DELETED); // as a look at all does while a disk is away
 
             heard.await("offered film.mkv");
 
             Path next = Files.writeString(folder.resolve("next"), "looked at after all that");
             heard.await("offered next");
-            assertThat(library.list())
+            assertThat(sharedFiles.list())
                     .extracting(SharedEntry::path)
                     .doesNotContain(withdrawn)
                     .contains(next);
@@ -187,11 +188,11 @@ class SharedFolderTest {
     @Test
     void a_hidden_file_that_was_offered_by_its_own_name_stays_offered() throws Exception {
         Path hidden = content.writeTo(folder.resolve(".film.mkv"));
-        library.add(hidden);
+        sharedFiles.add(hidden);
         try (SharedFolder shared = shareAndLookAgain()) {
             other.writeTo(folder.resolve("note"));
             heard.await("offered note");
-            assertThat(library.shared(hidden)).isPresent();
+            assertThat(sharedFiles.shared(hidden)).isPresent();
             assertThat(shared).isNotNull();
         }
     }
@@ -203,12 +204,12 @@ class SharedFolderTest {
         Path full = Files.createDirectory(home.resolve("full"));
         try (SmallDisk _ = SmallDisk.mount(full, 4_000)) {
             catalogue = Catalogue.open(full);
-            library = new Library(catalogue, heard);
+            sharedFiles = heard.open(catalogue);
             for (int i = 0; i < 20; i++) Files.writeString(folder.resolve("file" + i), "text " + i);
             Path filler = full.resolve("filler");
             SmallDisk.fill(filler);
             List<String> refused = new CopyOnWriteArrayList<>();
-            try (SharedFolder shared = SharedFolder.open(library, folder, QUIET, LOOK_AGAIN, (file, why) -> {
+            try (SharedFolder shared = SharedFolder.open(sharedFiles, folder, QUIET, LOOK_AGAIN, (file, why) -> {
                 assertThat(why).hasMessageContaining("no space left");
                 refused.add(file.getFileName().toString());
             })) {
@@ -244,7 +245,7 @@ class SharedFolderTest {
     @Test
     void what_is_no_folder_is_refused() throws Exception {
         Path file = content.writeTo(folder.resolve("film.mkv"));
-        assertThatThrownBy(() -> SharedFolder.open(library, file, QUIET, (path, why) -> {}))
+        assertThatThrownBy(() -> SharedFolder.open(sharedFiles, file, QUIET, (path, why) -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not a folder");
     }

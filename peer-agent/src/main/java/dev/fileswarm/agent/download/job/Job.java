@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Job {
     /** Who started the job. */
     enum Origin {
-        /** A caller that waits for the result, and whose thread is the worker. */
+        /** A caller that waits for the result through a handle whose thread is the worker. */
         FOREGROUND,
         /** The agent, on a thread of its own. */
         BACKGROUND,
@@ -38,7 +38,8 @@ final class Job {
             JobState state,
             @Nullable String problem,
             @Nullable FetchReport report,
-            @Nullable RunningDownload engine) {}
+            @Nullable RunningDownload engine,
+            @Nullable String queuedReason) {}
 
     private final FetchRequest request;
     private final Origin origin;
@@ -56,6 +57,9 @@ final class Job {
 
     @GuardedBy("this")
     private @Nullable FetchReport report;
+
+    @GuardedBy("this")
+    private @Nullable String queuedReason;
 
     private volatile boolean hasData;
 
@@ -119,7 +123,7 @@ final class Job {
     }
 
     synchronized Snapshot snapshot() {
-        return new Snapshot(request, state, problem, report, engine);
+        return new Snapshot(request, state, problem, report, engine, queuedReason);
     }
 
     synchronized JobRecord toRecord() {
@@ -135,7 +139,7 @@ final class Job {
         hasData = value;
     }
 
-    /** Whether a caller with this request can wait for this job instead of starting another. */
+    /** Whether a caller with this request can take the result of this job as its own. */
     boolean satisfies(FetchRequest other) {
         if (request.options().pauseAtPercent() != null || other.options().pauseAtPercent() != null) return false;
         if (!request.sharesPartialData(other)
@@ -162,6 +166,12 @@ final class Job {
             case STOPPING, CANCELLING -> started.cancel();
             default -> throw new IllegalStateException("a job that is " + state + " has no worker");
         }
+    }
+
+    /** Records why the job waits for another download of its content; null when it no longer does. */
+    synchronized void setQueued(@Nullable String reason) {
+        queuedReason = reason;
+        if (reason != null) engine = null;
     }
 
     synchronized void pause() throws AgentException {
@@ -201,6 +211,7 @@ final class Job {
     synchronized void end(JobOutcome outcome) {
         moveTo(stateAfter(outcome));
         engine = null;
+        queuedReason = null;
         if (outcome instanceof JobOutcome.Completed completed)
             report = completed.result().report();
         if (outcome instanceof JobOutcome.Failed failed) problem = failed.problem();

@@ -6,12 +6,14 @@ import dev.fileswarm.agent.download.engine.RunningDownload;
 import dev.fileswarm.agent.download.targets.FetchReporter;
 import dev.fileswarm.agent.download.targets.FormerFiles;
 import dev.fileswarm.agent.download.targets.JobTargets;
+import dev.fileswarm.agent.download.targets.Patience;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.DownloadsService;
+import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.Share;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +54,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     private final FormerFiles formerFiles;
     private final JobRecovery recovery;
     private final DownLine line;
+    private final Supplier<List<Share>> seededFiles;
     private final Consumer<String> notices;
     private volatile boolean keepsSeeding;
 
@@ -60,12 +64,18 @@ public final class JobManager implements DownloadsService, AutoCloseable {
      * @param notices receives a line for the user when a background job fails
      */
     public JobManager(
-            Catalogue catalogue, JobTargets targets, FormerFiles formerFiles, DownLine line, Consumer<String> notices) {
+            Catalogue catalogue,
+            JobTargets targets,
+            FormerFiles formerFiles,
+            DownLine line,
+            Supplier<List<Share>> seededFiles,
+            Consumer<String> notices) {
         this.table = new JobTable(new JobStore(catalogue));
         this.targets = targets;
         this.formerFiles = formerFiles;
         this.recovery = new JobRecovery(table, request -> targets.of(request).partialData());
         this.line = line;
+        this.seededFiles = seededFiles;
         this.notices = notices;
         table.restore();
     }
@@ -112,8 +122,15 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         }
     }
 
-    /** Downloads on the calling thread, or waits for a job that already does the same. */
-    public FetchReport fetch(FetchRequest request, AgentListener listener)
+    /**
+     * Starts a download that lasts as long as its handle. It joins a job that does the same, and queues behind any other download
+     * of its content.
+     */
+    public FetchHandle<FetchReport> start(FetchRequest request, AgentListener listener) {
+        return FetchHandle.start(request.fileName(), listener, events -> fetch(request, events));
+    }
+
+    private FetchReport fetch(FetchRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         targets.validate(request);
         while (true) {
@@ -121,7 +138,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
             if (claim.isNew()) return worker(claim.job(), () -> {}).run(listener);
             Optional<FetchReport> report =
                     join(claim.job(), new Patience(request.options().idleTimeoutSeconds()), listener);
-            if (report.isPresent()) return report.get();
+            if (report.isPresent() && claim.job().satisfies(request)) return report.get();
         }
     }
 
@@ -132,7 +149,13 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         listener.on(new AgentEvent.Note(job.request().fileName() + " is already being downloaded; waiting for it"));
         while (!job.awaitWorkerExit(PROGRESS_INTERVAL)) {
             RunningDownload engine = job.snapshot().engine();
-            if (engine == null) continue;
+            String queued = job.snapshot().queuedReason();
+            if (engine == null) {
+                if (queued != null)
+                    listener.on(new AgentEvent.Progress(
+                            "queued", 0, job.request().contentId().sizeBytes(), 0, null, List.of(), queued));
+                continue;
+            }
             DownloadProgress progress = engine.progress();
             listener.on(FetchReporter.event(progress));
             if (idleTimeout.isOver(progress, System.nanoTime())) throw JobErrors.joinTimedOut(job.request(), progress);
@@ -162,7 +185,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         targets.validate(request);
         targets.of(request).requireAvailable();
         Job job = table.add(request, Job.Origin.BACKGROUND);
-        Thread.ofVirtual().name("download " + request.fileName()).start(() -> runInBackground(job, admission));
+        Thread.ofVirtual().name("fetch " + request.fileName()).start(() -> runInBackground(job, admission));
         return job;
     }
 
@@ -208,7 +231,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
 
     @Override
     public List<Share> seededFiles() {
-        return targets.seededFiles();
+        return seededFiles.get();
     }
 
     @Override

@@ -28,7 +28,7 @@ final class JobReports {
     /** @param bytesOnDisk reads how much of an unfinished job is on disk; called only if no engine tells that */
     static DownloadStatus status(Job.Snapshot job, LongSupplier bytesOnDisk) {
         RunningDownload engine = job.engine();
-        if (engine == null) return idleStatus(job, bytesOnDisk, null);
+        if (engine == null) return idleStatus(job, bytesOnDisk, job.queuedReason());
         AgentEvent.Progress progress = FetchReporter.event(engine.progress());
         boolean isFetchingIndex = !engine.content().equals(job.request().contentId());
         if (isFetchingIndex) return idleStatus(job, bytesOnDisk, progress.waitingFor());
@@ -79,7 +79,8 @@ final class JobReports {
     /** The finding for a job that has no engine to measure. */
     static Finding idleFinding(Job.Snapshot job) {
         return switch (job.state()) {
-            case RUNNING, STOPPING, CANCELLING -> new Finding.Growing(0);
+            case RUNNING, STOPPING, CANCELLING ->
+                job.queuedReason() == null ? new Finding.Growing(0) : new Finding.NoSource(job.queuedReason());
             case QUEUED -> new Finding.NoAgent();
             case SUSPENDED, PAUSED, CANCELLED -> new Finding.Paused();
             case FAILED, AWAITING_DISK -> new Finding.Failed(Objects.requireNonNull(job.problem()));

@@ -123,10 +123,13 @@ final class JobTable {
         return job;
     }
 
-    /** Returns the job that already works on the request, or else adds a foreground job. */
+    /** Returns the job that already fetches this content to this target, or else adds a foreground job. */
     synchronized Claim joinOrAdd(FetchRequest request) throws AgentException {
         Job current = jobs.get(request.target());
-        if (mode != Mode.CLOSED && current != null && current.state().hasWorker() && current.satisfies(request)) {
+        if (mode != Mode.CLOSED
+                && current != null
+                && current.state().hasWorker()
+                && current.request().sharesPartialData(request)) {
             return new Claim(current, false);
         }
         return new Claim(add(request, Job.Origin.FOREGROUND), true);

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.store.StoreException;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one job on the calling thread, and passes what its target reports to the {@link JobTable}. */
 @NullMarked
@@ -101,6 +102,11 @@ final class JobWorker implements JobControl {
             recordDisplaced();
             table.saveForeground(job);
         }
+    }
+
+    @Override
+    public void queued(@Nullable String reason) {
+        job.setQueued(reason);
     }
 
     @Override

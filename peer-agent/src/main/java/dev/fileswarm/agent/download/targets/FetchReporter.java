@@ -6,9 +6,9 @@ import dev.fileswarm.agent.download.engine.DownloadProgress;
 import dev.fileswarm.agent.download.engine.DownloadSummary;
 import dev.fileswarm.agent.download.engine.PeerProgress;
 import dev.fileswarm.agent.download.engine.RunningDownload;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.offer.Holdings;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.PeerShare;
@@ -29,16 +29,16 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     private static final long ANNOUNCE_MILLIS = 200;
 
     private final PartFile part;
-    private final Holdings holdings;
+    private final Library library;
     private final BlameList blames;
     private final AgentListener listener;
     private final BlockingQueue<AgentEvent> events = new ArrayBlockingQueue<>(MAX_EVENTS);
     private final AtomicBoolean hasNewChunks = new AtomicBoolean();
     private volatile boolean hasEnded;
 
-    FetchReporter(PartFile part, Holdings holdings, BlameList blames, AgentListener listener) {
+    FetchReporter(PartFile part, Library library, BlameList blames, AgentListener listener) {
         this.part = part;
-        this.holdings = holdings;
+        this.library = library;
         this.blames = blames;
         this.listener = listener;
     }
@@ -57,7 +57,7 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     @Override
     public void verified(ChunkIndex chunk) {
         hasNewChunks.set(true);
-        holdings.verified(part.content(), chunk);
+        library.verified(part.content(), chunk);
     }
 
     @Override
@@ -106,7 +106,7 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     }
 
     private void announce() {
-        if (hasNewChunks.getAndSet(false)) holdings.announceProgress(part.content(), part.held());
+        if (hasNewChunks.getAndSet(false)) library.announceProgress(part.content(), part.held());
     }
 
     /** A caller that hears too slowly misses progress, never the result. */

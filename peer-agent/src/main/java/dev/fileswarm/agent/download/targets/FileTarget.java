@@ -49,8 +49,7 @@ final class FileTarget implements JobTarget {
     @Override
     public JobResult download(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        try (ContentsUnderWay.Place _ =
-                transfers.reserve(request.contentId(), request.target().toString())) {
+        try (ContentQueue.Turn _ = transfers.reserve(request, job, listener)) {
             FreeTarget.require(request);
             Optional<JobResult> adopted = adoptInsteadOfReplacing(job, listener);
             return adopted.isPresent() ? adopted.get() : transfer(job, listener);
@@ -95,7 +94,7 @@ final class FileTarget implements JobTarget {
                 transfers.fetchManifest(request, part, job, listener);
                 part.requireRoom(plan.wanted());
                 similar.copyTo(part, plan.wanted(), new HashingEvents(request.fileName(), job.cancellable(listener)));
-                transfers.holdings().announce(request.contentId());
+                transfers.library().announce(request.contentId());
             }
             DownloadSummary summary = transfers.run(
                     plan, part, new DownloadTarget.ToFile(request.destination().force()), job, listener);

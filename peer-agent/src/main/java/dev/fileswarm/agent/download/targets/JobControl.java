@@ -3,6 +3,7 @@ package dev.fileswarm.agent.download.targets;
 import dev.fileswarm.agent.download.engine.RunningDownload;
 import dev.fileswarm.agent.service.AgentListener;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The view that a {@link JobTarget} has of the job that downloads it. */
 @NullMarked
@@ -20,6 +21,9 @@ public interface JobControl {
 
     /** The target was not refused, and has this many bytes from an earlier run. */
     default void opened(long receivedBytes) {}
+
+    /** Says why the job waits for another download of its content; null when it no longer does. */
+    default void queued(@Nullable String reason) {}
 
     /** Puts an engine under the control of the job. */
     default void engineStarted(RunningDownload engine) {}

@@ -2,10 +2,8 @@ package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the {@link JobTarget} for a request. Thread-safe. */
@@ -41,10 +39,5 @@ public final class JobTargets {
         return request instanceof FetchRequest.Tree tree
                 ? new TreeTarget(tree, unfinished, transfers, indexes, seeder, heldTrees)
                 : new FileTarget(request, unfinished, transfers);
-    }
-
-    /** Returns the finished files that are served without being offered. */
-    public List<Share> seededFiles() {
-        return transfers.holdings().seededFiles();
     }
 }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A transfer of something other than a target's data: an index, a cut list or a manifest. */
 @NullMarked
@@ -18,6 +19,11 @@ final class MetadataPhase {
             @Override
             public void requireWanted() {
                 job.requireWanted();
+            }
+
+            @Override
+            public void queued(@Nullable String reason) {
+                job.queued(reason);
             }
 
             @Override

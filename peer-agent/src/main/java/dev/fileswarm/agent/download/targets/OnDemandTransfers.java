@@ -6,13 +6,12 @@ import dev.fileswarm.agent.download.engine.RunningDownload;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.selection.Demand;
-import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.store.PartFile;
 import java.io.IOException;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Runs downloads whose readers decide from moment to moment which chunks are wanted. Thread-safe. */
 @NullMarked
@@ -28,11 +27,8 @@ public final class OnDemandTransfers {
         /** Passes an action that makes the download read the demand at once. */
         void started(Runnable wake);
 
-        /** Says why no data arrives; null while it does. */
-        void waitingFor(@Nullable String reason);
-
-        /** Interrupts {@link #run} and waits until it has returned, because another download needs the content. */
-        void preempt();
+        /** Interrupts {@link #run} without waiting, because another download needs the content. */
+        void cancel();
     }
 
     private final Transfers transfers;
@@ -41,26 +37,24 @@ public final class OnDemandTransfers {
         this.transfers = transfers;
     }
 
-    /**
-     * Downloads what the client demands, and returns once it has demanded nothing for a while.
-     *
-     * @throws AgentException with {@code CONTENT_BEING_FETCHED} if another download has the content
-     */
-    public void run(ContentId content, Client client) throws AgentException, IOException, InterruptedException {
-        try (ContentsUnderWay.Place _ = transfers.reservePreemptibly(content, "a gateway request", client::preempt)) {
+    /** Waits for other downloads of the content, fetches what the client demands, and returns once it has demanded nothing for a while. */
+    public void run(ContentId content, Client client, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        ContentQueue.Purpose purpose = new ContentQueue.Purpose.OnDemand("a gateway request", client::cancel);
+        try (ContentQueue.Turn _ =
+                transfers.reserve(content, purpose, FetchOptions.DEFAULT, JobControl.NONE, listener)) {
             PartFile part = client.openPart();
             try {
-                run(part, client);
+                run(part, client, listener);
             } finally {
                 part.discard();
-                transfers.holdings().announce(content);
             }
         }
     }
 
-    private void run(PartFile part, Client client) throws AgentException, IOException, InterruptedException {
-        DownloadPlan plan = DownloadPlan.whole(
-                        part.content(), ThreadLocalRandom.current().nextLong())
+    private void run(PartFile part, Client client, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        DownloadPlan plan = Plans.of(FetchOptions.DEFAULT, part.content())
                 .chunks(ChunkSet.none(part.content().layout().chunkCount()));
         JobControl control = new JobControl() {
             @Override
@@ -68,8 +62,6 @@ public final class OnDemandTransfers {
                 client.started(engine::wake);
             }
         };
-        transfers.run(plan, part, new DownloadTarget.OnDemand(() -> client.demand(part)), control, event -> {
-            if (event instanceof AgentEvent.Progress progress) client.waitingFor(progress.waitingFor());
-        });
+        transfers.run(plan, part, new DownloadTarget.OnDemand(() -> client.demand(part)), control, listener);
     }
 }

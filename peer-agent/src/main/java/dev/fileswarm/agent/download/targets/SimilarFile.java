@@ -2,8 +2,6 @@ package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.hash.ChunkHasher;
 import dev.fileswarm.agent.hash.HashProgress;
-import dev.fileswarm.agent.hash.ProgressCounter;
-import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
@@ -13,8 +11,8 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.tree.reuse.LocalFill;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -37,8 +35,6 @@ final class SimilarFile {
 
     /** In a larger file only chunks this close to an equal one are, so that an unrelated file is not copied in vain. */
     private static final int NEAR_CHUNKS = 16;
-
-    private static final int RUN_BLOCKS = 64;
 
     private final Path path;
 
@@ -63,9 +59,7 @@ final class SimilarFile {
      */
     void copyTo(PartFile part, ChunkSet wanted, HashProgress listener) throws StoreException, InterruptedException {
         try (SteadyFile file = SteadyFile.openForReading(path.toRealPath())) {
-            ChunkSet chunks = worthCopying(file, part, wanted, listener);
-            ProgressCounter progress = new ProgressCounter(part.content().sizeBytes(), listener);
-            for (int chunk : chunks.indexes().toArray()) copy(file, new ChunkIndex(chunk), part, progress);
+            LocalFill.run(file::read, part, worthCopying(file, part, wanted, listener), listener);
         } catch (StoreException e) {
             throw e;
         } catch (IOException e) {
@@ -96,18 +90,5 @@ final class SimilarFile {
         ChunkSet chosen = ChunkSet.none(layout.chunkCount());
         candidates.indexes().filter(near::get).mapToObj(ChunkIndex::new).forEach(chosen::add);
         return chosen;
-    }
-
-    private static void copy(SteadyFile file, ChunkIndex chunk, PartFile part, ProgressCounter progress)
-            throws IOException {
-        ChunkLayout layout = part.content().layout();
-        int blocks = layout.blockCount(chunk);
-        for (int first = 0; first < blocks; first += RUN_BLOCKS) {
-            BlockRun run = new BlockRun(chunk, first, Math.min(RUN_BLOCKS, blocks - first));
-            ByteBuffer data = ByteBuffer.allocate((int) layout.lengthOf(run));
-            file.read(data, layout.offsetOf(run));
-            part.accept(run, data.flip());
-            progress.add(data.capacity());
-        }
     }
 }

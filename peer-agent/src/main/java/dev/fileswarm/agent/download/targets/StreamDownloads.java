@@ -5,6 +5,7 @@ import dev.fileswarm.agent.download.engine.DownloadTarget;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeProblems;
@@ -12,13 +13,14 @@ import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.tree.InvalidIndexException;
 import dev.fileswarm.agent.tree.TarOutput;
 import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.share.IndexCache;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Downloads to an output stream. Such a download is no job: it is not listed, and it ends with its caller. Thread-safe. */
 @NullMarked
@@ -40,13 +42,17 @@ public final class StreamDownloads {
     }
 
     /** Writes the verified bytes of a file in order, or a tar stream of a folder. */
-    public FetchReport stream(FetchRequest request, OutputStream out, AgentListener listener)
+    public FetchHandle<FetchReport> start(FetchRequest request, OutputStream out, AgentListener listener) {
+        return FetchHandle.start(request.fileName(), listener, events -> stream(request, out, events));
+    }
+
+    private FetchReport stream(FetchRequest request, OutputStream out, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         running.incrementAndGet();
         try {
             if (request instanceof FetchRequest.Tree tree) return streamTree(tree, out, listener);
             ChunkSet wanted = Plans.wanted(request);
-            return streamChunks(Plans.of(request.options(), request.contentId()).chunks(wanted), out, _ -> listener);
+            return streamChunks(request, wanted, out, listener, null);
         } finally {
             running.decrementAndGet();
         }
@@ -55,51 +61,50 @@ public final class StreamDownloads {
     private FetchReport streamTree(FetchRequest.Tree request, OutputStream out, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(request);
-        try (TreeIndex index = indexes.open(download, JobControl.NONE, listener)) {
+        try (IndexCache.Lease lease = indexes.open(download, listener)) {
+            TreeIndex index = lease.index();
             download.requireAcceptable(index);
             FileProgress files = new FileProgress(index, download.filter());
-            DownloadPlan plan = Plans.of(request.options(), index.body())
-                    .chunks(download.filter().chunksOf(index));
-            Function<PartFile, AgentListener> counting = part -> files.addTo(listener, part);
-            FetchReport report = index.isSingleFile()
-                    ? streamChunks(plan, out, counting)
-                    : streamTar(
-                            plan,
-                            new TarSink(
-                                    new TarOutput(index, download.filter(), plan.wanted(), request.fileName(), out)),
-                            counting);
+            ChunkSet wanted = download.filter().chunksOf(index);
+            TarSink tar = index.isSingleFile()
+                    ? null
+                    : new TarSink(new TarOutput(index, download.filter(), wanted, request.fileName(), out));
+            FetchReport report;
+            try {
+                report = streamChunks(request, wanted, tar == null ? out : tar, listener, files);
+            } catch (AgentException e) {
+                if (tar != null) tar.requireValidIndex();
+                throw e;
+            }
+            if (tar != null) tar.finish();
             return report.ofTree(Path.of("-"), download.report(files, index));
         } catch (InvalidIndexException e) {
             throw TreeProblems.of(e, download.tree().reference());
         }
     }
 
-    private FetchReport streamTar(DownloadPlan plan, TarSink tar, Function<PartFile, AgentListener> listener)
+    private FetchReport streamChunks(
+            FetchRequest request,
+            ChunkSet wanted,
+            OutputStream out,
+            AgentListener listener,
+            @Nullable FileProgress files)
             throws AgentException, IOException, InterruptedException {
-        try {
-            FetchReport report = streamChunks(plan, tar, listener);
-            tar.finish();
-            return report;
-        } catch (AgentException e) {
-            tar.requireValidIndex();
-            throw e;
-        }
-    }
-
-    private FetchReport streamChunks(DownloadPlan plan, OutputStream out, Function<PartFile, AgentListener> listener)
-            throws AgentException, IOException, InterruptedException {
+        DownloadPlan plan = Plans.of(request.options(), request.contentId()).chunks(wanted);
+        ContentQueue.Purpose purpose = new ContentQueue.Purpose.Streaming("a stream");
         Path folder = buffers.next();
-        try (ContentsUnderWay.Place _ = transfers.reserve(plan.content(), "a stream")) {
+        try (ContentQueue.Turn _ =
+                transfers.reserve(plan.content(), purpose, request.options(), JobControl.NONE, listener)) {
             PartFile part = PartFile.open(folder, "stream", plan.content());
             try {
+                AgentListener counting = files == null ? listener : files.addTo(listener, part);
                 return FetchReports.of(
                         part,
-                        transfers.run(
-                                plan, part, new DownloadTarget.ToStream(out), JobControl.NONE, listener.apply(part)),
+                        transfers.run(plan, part, new DownloadTarget.ToStream(out), JobControl.NONE, counting),
                         0);
             } finally {
                 part.discard();
-                transfers.holdings().announce(plan.content()); // the engine has announced chunks that are gone now
+                transfers.library().announce(plan.content()); // the engine has announced chunks that are gone now
             }
         } finally {
             Files.deleteIfExists(folder);

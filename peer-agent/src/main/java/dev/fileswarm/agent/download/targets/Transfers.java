@@ -9,72 +9,74 @@ import dev.fileswarm.agent.download.engine.DownloadTarget;
 import dev.fileswarm.agent.download.engine.PeerDialer;
 import dev.fileswarm.agent.download.engine.RunningDownload;
 import dev.fileswarm.agent.download.engine.SourceFinder;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.Holdings;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.store.PartFile;
-import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transfer.DownLine;
 import dev.fileswarm.agent.transfer.RemotePeer;
+import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs download engines, and connects them to the tracker, the peer pool and the shared files. Thread-safe. */
+/** Runs download engines, and connects them to the tracker, the peer pool and the library. Thread-safe. */
 @NullMarked
 public final class Transfers {
 
-    private final Holdings holdings;
+    private final Library library;
     private final OwnChunks ownChunks;
     private final SourceFinder finder;
     private final PeerDialer dialer;
     private final Meetings meetings;
     private final DownLine line;
     private final BlameList blames = new BlameList(Clock.system()::nanos);
-    private final ContentsUnderWay inFlight = new ContentsUnderWay();
+    private final ContentQueue queue = new ContentQueue();
 
-    public Transfers(
-            Holdings holdings,
-            OwnChunks ownChunks,
-            SourceFinder finder,
-            PeerDialer dialer,
-            Meetings meetings,
-            DownLine line) {
+    public Transfers(Library library, SourceFinder finder, PeerDialer dialer, Meetings meetings, DownLine line) {
 
-        this.holdings = holdings;
-        this.ownChunks = ownChunks;
+        this.library = library;
+        this.ownChunks = new OwnChunks(library);
         this.finder = finder;
         this.dialer = dialer;
         this.meetings = meetings;
         this.line = line;
     }
 
-    /**
-     * Reserves a content for one engine, as a peer connection can serve it to only one.
-     *
-     * @param destination named in the error that a second caller gets
-     */
-    ContentsUnderWay.Place reserve(ContentId content, String destination) throws AgentException {
-        return inFlight.take(content, destination);
+    /** Waits until no other download has the content, and reserves it until the turn is closed. */
+    ContentQueue.Turn reserve(
+            ContentId content,
+            ContentQueue.Purpose purpose,
+            FetchOptions options,
+            JobControl job,
+            AgentListener listener)
+            throws AgentException, InterruptedException {
+        return queue.take(content, purpose, options.idleTimeoutSeconds(), job, listener);
     }
 
-    /** As {@link #reserve}, for a download that gives way to any other. */
-    ContentsUnderWay.Place reservePreemptibly(ContentId content, String destination, Runnable preempt)
-            throws AgentException {
-        return inFlight.takePreemptibly(content, destination, preempt);
+    /** Reserves the content of a request that saves it. */
+    ContentQueue.Turn reserve(FetchRequest request, JobControl job, AgentListener listener)
+            throws AgentException, InterruptedException {
+        return reserve(
+                request.contentId(),
+                new ContentQueue.Purpose.Saving(request.target().toString()),
+                request.options(),
+                job,
+                listener);
     }
 
-    Holdings holdings() {
-        return holdings;
+    Library library() {
+        return library;
     }
 
     /** Fills the part file with the wanted chunks of a reserved content: first from local copies, then from peers. */
     DownloadSummary run(DownloadPlan plan, PartFile part, DownloadTarget target, JobControl job, AgentListener listener)
-            throws AgentException, StoreException, InterruptedException {
+            throws AgentException, IOException, InterruptedException {
         boolean isFromAnyPeer = plan.onlyFrom().isEmpty();
         if (isFromAnyPeer) ownChunks.copy(plan.wanted(), part, job.cancellable(listener));
         part.requireRoom(plan.wanted());
@@ -82,10 +84,11 @@ public final class Transfers {
             if (event instanceof AgentEvent.Progress progress && progress.bytes() > 0) job.dataArrived();
             listener.on(event);
         };
-        try (FetchReporter reporter = new FetchReporter(part, holdings, blames, observer)) {
+        try (FetchReporter reporter = new FetchReporter(part, library, blames, observer)) {
             SourceFinder sources = isFromAnyPeer ? new BlamelessFinder(finder, blames, reporter::note) : finder;
             RunningDownload engine =
                     RunningDownload.start(plan.within(line), part, target, sources, dialer, reporter, Clock.system());
+            queue.started(engine);
             job.engineStarted(engine);
             if (isFromAnyPeer) sources.atHand(plan.content()).forEach(engine::metOwner);
             DownloadSummary summary = awaitEnd(engine, plan.content(), reporter);
@@ -101,7 +104,7 @@ public final class Transfers {
 
     /** Gets the manifest of a reserved content and no chunk, so that local data can be verified before peers are asked. */
     void fetchManifest(FetchRequest request, PartFile part, JobControl job, AgentListener listener)
-            throws AgentException, StoreException, InterruptedException {
+            throws AgentException, IOException, InterruptedException {
         if (ownChunks.provideManifest(part)) return;
         DownloadPlan plan = Plans.of(request.options(), part.content())
                 .chunks(ChunkSet.none(part.content().layout().chunkCount()));

@@ -74,10 +74,6 @@ record TreeDownload(
         return Objects.requireNonNull(Reference.parse(tree.artifact()).owner());
     }
 
-    boolean isDescribedBy(TreeIndex index) {
-        return index.body().equals(body) && index.totalFileBytes() == tree.size() && index.fileCount() == tree.files();
-    }
-
     /** Fails if the patterns select nothing, or if a link leaves the tree and the receiver has not allowed that. */
     void requireAcceptable(TreeIndex index) throws AgentException {
         if (!filter.selectsAll() && !filter.entriesOf(index).iterator().hasNext()) {

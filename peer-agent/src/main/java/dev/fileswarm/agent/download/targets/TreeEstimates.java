@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.reuse.ReuseMap;
 import dev.fileswarm.agent.tree.scan.ScanException;
 import dev.fileswarm.agent.tree.share.HeldTrees;
+import dev.fileswarm.agent.tree.share.IndexCache;
 import dev.fileswarm.agent.tree.share.MetadataSource;
 import dev.fileswarm.agent.tree.staging.UpdatePlan;
 import java.io.IOException;
@@ -23,9 +24,10 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
     public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(request);
-        try (TreeIndex index = indexes.open(download, JobControl.NONE, listener);
+        try (IndexCache.Lease lease = indexes.open(download, listener);
                 TreeUpdate update = new TreeUpdate(
-                        request, download, index, heldTrees, new HashingEvents(request.fileName(), listener))) {
+                        request, download, lease.index(), heldTrees, new HashingEvents(request.fileName(), listener))) {
+            TreeIndex index = lease.index();
             download.requireAcceptable(index);
             update.examineTarget();
             String target = request.target().toString();

@@ -1,32 +1,23 @@
 package dev.fileswarm.agent.download.targets;
 
-import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
-import dev.fileswarm.agent.hash.StreamHasher;
+import dev.fileswarm.agent.library.Hold;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.Holdings;
-import dev.fileswarm.agent.serve.PartFileSource;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
-import dev.fileswarm.agent.tree.InvalidIndexException;
 import dev.fileswarm.agent.tree.TreeId;
-import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.share.IndexCache;
 import dev.fileswarm.agent.tree.share.MetadataSource;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
@@ -34,125 +25,57 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches the indexes and cut lists of trees into a cache in the home. Thread-safe. */
+/** Fetches the indexes and cut lists of trees from peers into the {@link IndexCache}. Thread-safe. */
 @NullMarked
 public final class TreeIndexes {
     private static final Logger log = LoggerFactory.getLogger(TreeIndexes.class);
+    private static final long NEEDED_CUT_LIST_TIMEOUT_SECONDS = 10;
+    private static final long SPARE_CUT_LIST_TIMEOUT_SECONDS = 1;
 
-    /** Shared trees have a link of their own to their index, so the cache only saves fetching it again. */
-    private static final Duration KEEP_UNUSED = Duration.ofDays(7);
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-
-    private static final Duration NEEDED_CUT_LIST_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration SPARE_CUT_LIST_TIMEOUT = Duration.ofSeconds(1);
-
-    private final Path folder;
+    private final IndexCache cache;
     private final Transfers transfers;
     private final TreeOwners owners;
 
-    /** Deletes the indexes that have not been used for a week. */
-    public TreeIndexes(Path folder, Transfers transfers, TreeOwners owners) {
-        this.owners = owners;
-        this.folder = folder;
+    public TreeIndexes(IndexCache cache, Transfers transfers, TreeOwners owners) {
+        this.cache = cache;
         this.transfers = transfers;
-        if (Files.isDirectory(folder)) evict(Instant.now().minus(KEEP_UNUSED));
-    }
-
-    private void evict(Instant usedBefore) {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-            for (Path file : files) {
-                if (Files.getLastModifiedTime(file).toInstant().isBefore(usedBefore)) Files.delete(file);
-            }
-        } catch (IOException e) {
-            log.warn("cannot delete old indexes in {}: {}", folder, e.toString());
-        }
+        this.owners = owners;
     }
 
     /** Where the index is once it has been fetched. */
     Path fileOf(TreeId id) {
-        return folder.resolve(id.toString());
+        return cache.fileOf(id);
     }
 
     /** Fetches and validates the index of a version, and returns its path. */
     public Path fetch(ArtifactVersion version, FetchOptions options, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(version, options);
-        open(download, JobControl.NONE, listener).close();
+        open(download, listener).close();
         return fileOf(download.id());
     }
 
-    /** Fetches the index unless it is cached, and checks it against the format and against the signed version. */
-    TreeIndex open(TreeDownload download, JobControl job, AgentListener listener)
+    /** Opens the index, which is fetched unless it is cached. */
+    IndexCache.Lease open(TreeDownload download, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return open(download, job, listener, _ -> {});
+        return open(download, JobControl.NONE, listener, _ -> {});
     }
 
-    /** Also reports the bytes that crossed the network. */
-    TreeIndex open(TreeDownload download, JobControl job, AgentListener listener, LongConsumer wireBytes)
+    /** The same for a job, which also counts the bytes that crossed the network. */
+    IndexCache.Lease open(TreeDownload download, JobControl job, AgentListener listener, LongConsumer wireBytes)
             throws AgentException, IOException, InterruptedException {
-        try {
-            download.id().requireWithinLimits();
-            owners.remember(download);
-            Path file = fileOf(download.id());
-            ensureCached(download, Plans.of(download.options(), download.id().index()), file, job, listener, wireBytes);
-            Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
-            TreeIndex index = TreeIndex.open(file);
-            if (download.isDescribedBy(index)) return index;
-            index.close();
-            throw new InvalidIndexException("its body, size or number of files differs from the signed version");
-        } catch (InvalidIndexException e) {
-            throw TreeProblems.of(e, download.tree().reference());
-        }
-    }
-
-    /** Waits while another caller fetches the same content. */
-    private void ensureCached(
-            TreeDownload download,
-            DownloadPlan plan,
-            Path file,
-            JobControl job,
-            AgentListener listener,
-            LongConsumer wireBytes)
-            throws AgentException, IOException, InterruptedException {
-
-        long startNanos = System.nanoTime();
-        while (!Files.exists(file) || !new StreamHasher().hash(file).equals(plan.content())) {
-            try {
-                wireBytes.accept(transfer(download, plan, file, job, listener));
-                return;
-            } catch (AgentException e) {
-                if (!e.is(ErrorCode.CONTENT_BEING_FETCHED)) throw e;
-            }
-            if (plan.patience()
-                    .filter(timeout -> System.nanoTime() - startNanos > timeout.toNanos())
-                    .isPresent()) {
-                throw new AgentException(
-                        ErrorCode.NO_SOURCE,
-                        "gave up: the index of " + download.tree().reference() + " has not arrived",
-                        "to see what it waits for: fileswarm why");
-            }
-            job.cancellable(listener)
-                    .on(new AgentEvent.Progress(
-                            "index",
-                            0,
-                            download.body().sizeBytes(),
-                            0,
-                            null,
-                            List.of(),
-                            "another download is fetching the index"));
-            Thread.sleep(POLL_INTERVAL);
-        }
+        owners.remember(download);
+        return cache.open(
+                download.tree(),
+                download.body(),
+                file -> wireBytes.accept(
+                        transfer(download, download.id().index(), download.options(), file, job, listener)));
     }
 
     /** Where the cut list of a version is once it has been fetched; null if the version names no plausible one. */
     @Nullable
     Path cutListOf(TreeDownload download) {
-        return download.cutList().map(this::fileOfCutList).orElse(null);
-    }
-
-    private Path fileOfCutList(ContentId content) {
-        return folder.resolve("cuts-" + content);
+        return download.cutList().map(cache::fileOfCutList).orElse(null);
     }
 
     /**
@@ -165,12 +88,13 @@ public final class TreeIndexes {
             throws IOException, InterruptedException {
         ContentId content = download.cutList().orElse(null);
         if (content == null) return Optional.empty();
-        Path file = fileOfCutList(content);
+        Path file = cache.fileOfCutList(content);
+        long timeoutSeconds = isNeeded ? NEEDED_CUT_LIST_TIMEOUT_SECONDS : SPARE_CUT_LIST_TIMEOUT_SECONDS;
+        FetchOptions options = FetchOptions.of(
+                download.options().from(), timeoutSeconds, download.options().transport());
         try {
-            DownloadPlan plan = Plans.of(download.options(), content)
-                    .patience(isNeeded ? NEEDED_CUT_LIST_TIMEOUT : SPARE_CUT_LIST_TIMEOUT);
-            ensureCached(download, plan, file, job, listener, wireBytes);
-            Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+            if (!IndexCache.isIntact(file, content))
+                wireBytes.accept(transfer(download, content, options, file, job, listener));
             return Optional.of(new MetadataSource(content, file));
         } catch (AgentException | StoreException e) {
             log.info("The cut list of {} was not fetched: {}", download.tree().reference(), e.getMessage());
@@ -182,21 +106,29 @@ public final class TreeIndexes {
     }
 
     /** Returns the bytes that crossed the network. */
-    private long transfer(TreeDownload download, DownloadPlan plan, Path file, JobControl job, AgentListener listener)
+    private long transfer(
+            TreeDownload download,
+            ContentId content,
+            FetchOptions options,
+            Path file,
+            JobControl job,
+            AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        try (ContentsUnderWay.Place _ = transfers.reserve(
-                        plan.content(), "the index of " + download.tree().reference());
-                PartFile part = PartFile.open(
-                        Files.createDirectories(folder), file.getFileName().toString(), plan.content());
-                Holdings.Registration _ = transfers.holdings().serve(new PartFileSource(part))) {
-            return transfers
-                    .run(
-                            plan,
-                            part,
-                            new DownloadTarget.ToFile(true),
-                            MetadataPhase.of(job),
-                            MetadataPhase.of("index", download.body(), listener))
-                    .wireBytes();
+        JobControl control = MetadataPhase.of(job);
+        AgentListener progress = MetadataPhase.of("index", download.body(), listener);
+        ContentQueue.Purpose purpose = new ContentQueue.Purpose.Saving(
+                "the index of " + download.tree().reference());
+        try (ContentQueue.Turn _ = transfers.reserve(content, purpose, options, control, progress)) {
+            if (Files.exists(file)) return 0; // the download ahead has fetched it
+            try (PartFile part = PartFile.open(
+                            Objects.requireNonNull(file.getParent()),
+                            file.getFileName().toString(),
+                            content);
+                    Library.Registration _ = transfers.library().serve(Hold.of(part))) {
+                return transfers
+                        .run(Plans.of(options, content), part, new DownloadTarget.ToFile(true), control, progress)
+                        .wireBytes();
+            }
         }
     }
 }

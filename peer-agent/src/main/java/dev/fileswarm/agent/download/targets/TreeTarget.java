@@ -3,9 +3,9 @@ package dev.fileswarm.agent.download.targets;
 import dev.fileswarm.agent.download.engine.DownloadSummary;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
 import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.Manifest;
-import dev.fileswarm.agent.offer.Holdings;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -25,6 +25,7 @@ import dev.fileswarm.agent.tree.reuse.LocalFill;
 import dev.fileswarm.agent.tree.reuse.ReuseMap;
 import dev.fileswarm.agent.tree.scan.ScanException;
 import dev.fileswarm.agent.tree.share.HeldTrees;
+import dev.fileswarm.agent.tree.share.IndexCache;
 import dev.fileswarm.agent.tree.share.MetadataSource;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
 import dev.fileswarm.agent.tree.staging.StagedTree;
@@ -88,10 +89,11 @@ final class TreeTarget implements JobTarget {
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(request);
         requireAvailable();
-        try (ContentsUnderWay.Place _ =
-                        transfers.reserve(request.contentId(), request.target().toString());
-                TreeIndex index = indexes.open(download, job, listener, metadataWireBytes::addAndGet);
-                TreeUpdate update = new TreeUpdate(request, download, index, heldTrees, hashing(job, listener))) {
+        try (IndexCache.Lease lease = indexes.open(download, job, listener, metadataWireBytes::addAndGet);
+                ContentQueue.Turn _ = transfers.reserve(request, job, listener);
+                TreeUpdate update =
+                        new TreeUpdate(request, download, lease.index(), heldTrees, hashing(job, listener))) {
+            TreeIndex index = lease.index();
             download.requireAcceptable(index);
             update.examineTarget();
             TreeSeeder.Arrival arrival = new TreeSeeder.Arrival(
@@ -172,23 +174,25 @@ final class TreeTarget implements JobTarget {
         FileProgress files = new FileProgress(arrival.index(), arrival.present());
         PartOpener opener = new StagingOpener(request, indexes, update.untouched());
         PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
-        List<Holdings.Registration> served = new ArrayList<>();
+        List<Library.Registration> served = new ArrayList<>();
         boolean isPlacing = false;
         try {
             long foundBytes = part.receivedBytes();
             job.opened(foundBytes);
             served.add(
-                    transfers.holdings().serve(new MetadataSource(download.id().index(), arrival.indexFile())));
+                    transfers.library().serve(new MetadataSource(download.id().index(), arrival.indexFile()).hold()));
             ReuseMap local = update.findLocalData(isNeeded -> {
                 Optional<MetadataSource> cutList =
                         indexes.fetchCutList(download, isNeeded, job, listener, metadataWireBytes::addAndGet);
-                cutList.map(transfers.holdings()::serve).ifPresent(served::add);
+                cutList.map(MetadataSource::hold)
+                        .map(transfers.library()::serve)
+                        .ifPresent(served::add);
                 return cutList.map(MetadataSource::file);
             });
             if (!local.isEmpty()) {
                 transfers.fetchManifest(request, part, job, listener);
                 LocalFill.run(local, part, needed, hashing(job, listener));
-                transfers.holdings().announce(request.contentId());
+                transfers.library().announce(request.contentId());
             }
             DownloadSummary summary = transfers.run(
                     Plans.of(request.options(), part, needed),
@@ -202,11 +206,11 @@ final class TreeTarget implements JobTarget {
             place(part, needed, arrival, update, job);
             return delivered(report, download, files, arrival.index());
         } finally {
-            served.forEach(Holdings.Registration::close);
+            served.forEach(Library.Registration::close);
             unfinished.release(part);
             if (isPlacing)
                 unfinished.closeFailed(request); // after a failure here, the next run verifies the files again
-            transfers.holdings().announce(request.contentId());
+            transfers.library().announce(request.contentId());
         }
     }
 

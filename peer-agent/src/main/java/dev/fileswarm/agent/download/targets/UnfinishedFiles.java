@@ -1,8 +1,9 @@
 package dev.fileswarm.agent.download.targets;
 
+import dev.fileswarm.agent.library.Hold;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.Sharing;
-import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -33,7 +34,7 @@ public final class UnfinishedFiles implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(UnfinishedFiles.class);
 
     private final Library library;
-    private final Sharing sharing;
+    private final SharedFiles sharedFiles;
     private final Map<Key, PartFile> open = new HashMap<>(); // guarded by this
     private final Set<PartFile> inUse = new HashSet<>(); // guarded by this
     private final Map<Key, FileOpening> opening = new HashMap<>(); // guarded by this
@@ -55,9 +56,9 @@ public final class UnfinishedFiles implements AutoCloseable {
         }
     }
 
-    public UnfinishedFiles(Library library, Sharing sharing) {
+    public UnfinishedFiles(Library library, SharedFiles sharedFiles) {
         this.library = library;
-        this.sharing = sharing;
+        this.sharedFiles = sharedFiles;
     }
 
     /** Whether an earlier run left anything, be it such that it cannot be opened. */
@@ -183,7 +184,7 @@ public final class UnfinishedFiles implements AutoCloseable {
     /** The file has its final name: it is served as a shared file from now on. */
     void finished(PartFile part, String name) throws IOException {
         try {
-            library.add(part, name);
+            sharedFiles.add(part, name);
         } finally {
             close(part);
         }
@@ -236,8 +237,7 @@ public final class UnfinishedFiles implements AutoCloseable {
             if (delete) key.left().delete();
             return;
         }
-        library.forget(part);
-        announce(part.content());
+        library.withdraw(Hold.of(part));
         if (delete) part.discard();
         else part.close();
     }
@@ -246,18 +246,13 @@ public final class UnfinishedFiles implements AutoCloseable {
         synchronized (this) {
             open.values().remove(part);
         }
-        library.forget(part);
+        library.withdraw(Hold.of(part));
         part.close();
     }
 
     private void serve(PartFile part) {
-        library.serve(part);
-        if (!part.held().isEmpty()) announce(part.content());
-    }
-
-    /** Other sources, such as a tree in another folder, may hold the same content. */
-    private void announce(ContentId content) {
-        library.find(content).ifPresent(all -> sharing.held(content, all.held()));
+        library.add(Hold.of(part));
+        if (!part.held().isEmpty()) library.announce(part.content());
     }
 
     /** Whoever is still opening a file was told to end. */
@@ -271,7 +266,7 @@ public final class UnfinishedFiles implements AutoCloseable {
         last.forEach(FileOpening::awaitEnd);
         synchronized (this) {
             for (PartFile part : open.values()) {
-                library.forget(part);
+                library.withdraw(Hold.of(part));
                 part.close();
             }
             open.clear();

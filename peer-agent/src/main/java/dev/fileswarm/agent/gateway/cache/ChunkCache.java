@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.gateway.cache;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.library.Hold;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
@@ -14,7 +16,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,15 +44,8 @@ final class ChunkCache {
     /** The allocation unit of most file systems. */
     private static final long PAGE_BYTES = 4_096;
 
-    /** Takes the sources from which peers are served. Called under the cache's lock. */
-    interface Seeding {
-        void add(ContentSource source);
-
-        void remove(ContentSource source);
-    }
-
     private final Path folder;
-    private final Seeding seeding;
+    private final Library library;
 
     @GuardedBy("this")
     private final CacheLimit limit;
@@ -85,15 +79,15 @@ final class ChunkCache {
     @GuardedBy("this")
     private long lastUseMicros;
 
-    private ChunkCache(Path folder, CacheLimit limit, Seeding seeding) {
+    private ChunkCache(Path folder, CacheLimit limit, Library library) {
         this.folder = folder;
         this.limit = limit;
-        this.seeding = seeding;
+        this.library = library;
     }
 
     /** Takes over the chunks of an earlier run, as far as they fit. */
-    static ChunkCache open(Path folder, long capacityBytes, Seeding seeding) throws IOException {
-        ChunkCache cache = new ChunkCache(folder, new CacheLimit(folder, capacityBytes), seeding);
+    static ChunkCache open(Path folder, long capacityBytes, Library library) throws IOException {
+        ChunkCache cache = new ChunkCache(folder, new CacheLimit(folder, capacityBytes), library);
         cache.restore(ContentFolder.scan(folder));
         return cache;
     }
@@ -173,7 +167,7 @@ final class ChunkCache {
         return new Demand(urgent, ahead);
     }
 
-    /** Moves the file of a verified chunk into the cache, and wakes the readers that wait for it. */
+    /** Moves the file of a verified chunk into the cache. */
     synchronized void store(Manifest manifest, ChunkIndex chunk, Path staged) throws IOException {
         try (Pin pin = pin(manifest.content(), chunk)) {
             pin.slot.entry.files.add(chunk, staged, manifest);
@@ -216,7 +210,7 @@ final class ChunkCache {
 
     /** Stops seeding. The chunks stay on the disk. */
     synchronized void stopSeeding() {
-        entries.values().forEach(entry -> seeding.remove(entry.source));
+        entries.values().forEach(entry -> library.remove(new Hold(entry.source, Hold.Reason.CACHE)));
         unannounced.addAll(entries.keySet());
     }
 
@@ -253,7 +247,7 @@ final class ChunkCache {
             entry = new Entry(files, new CacheSource(this, files));
             entries.put(content, entry);
             usedBytes += entry.overheadBytes;
-            seeding.add(entry.source);
+            library.add(new Hold(entry.source, Hold.Reason.CACHE));
         }
         return entry;
     }
@@ -274,10 +268,7 @@ final class ChunkCache {
         if (!slot.isStored) storedBytes += slot.sizeBytes;
         slot.entry.stored.add(slot.chunk);
         slot.entry.missing.remove(slot);
-        synchronized (slot) {
-            slot.isStored = true;
-            slot.notifyAll();
-        }
+        slot.isStored = true;
     }
 
     @GuardedBy("this")
@@ -313,7 +304,7 @@ final class ChunkCache {
         if (!entry.slots.isEmpty()) return;
         entries.remove(entry.files.content());
         usedBytes -= entry.overheadBytes;
-        seeding.remove(entry.source);
+        library.remove(new Hold(entry.source, Hold.Reason.CACHE));
         try {
             entry.files.delete();
         } catch (IOException e) {
@@ -381,14 +372,6 @@ final class ChunkCache {
 
         void markUrgent() {
             slot.isUrgent = true;
-        }
-
-        /** Waits until the chunk is stored or the timeout has passed. May return early. */
-        @SuppressWarnings("WaitNotInLoop") // the caller loops, and has more than this condition to check
-        void await(Duration timeout) throws InterruptedException {
-            synchronized (slot) {
-                if (!slot.isStored) slot.wait(timeout.toMillis());
-            }
         }
 
         /**

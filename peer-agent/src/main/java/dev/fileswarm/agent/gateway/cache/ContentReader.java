@@ -1,13 +1,11 @@
 package dev.fileswarm.agent.gateway.cache;
 
 import dev.fileswarm.agent.download.targets.OnDemandTransfers;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.Holdings;
-import dev.fileswarm.agent.serve.Library;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.time.Timers;
-import dev.fileswarm.agent.transfer.ContentSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -48,7 +46,7 @@ public final class ContentReader implements AutoCloseable {
     }
 
     /** The parts of an agent that know what it holds and can download the rest. */
-    public record Swarm(Library library, Holdings holdings, OnDemandTransfers transfers) {}
+    public record Swarm(Library library, OnDemandTransfers transfers) {}
 
     private final Swarm swarm;
     private final Timeouts timeouts;
@@ -63,18 +61,8 @@ public final class ContentReader implements AutoCloseable {
             throws IOException {
         this.swarm = swarm;
         this.timeouts = timeouts;
-        this.cache = ChunkCache.open(cacheFolder, cacheBytes, new ChunkCache.Seeding() {
-            @Override
-            public void add(ContentSource source) {
-                swarm.library().serve(source);
-            }
-
-            @Override
-            public void remove(ContentSource source) {
-                swarm.library().forget(source);
-            }
-        });
-        this.fetches = new Fetches(cache, scratchFolder, swarm.transfers());
+        this.cache = ChunkCache.open(cacheFolder, cacheBytes, swarm.library());
+        this.fetches = new Fetches(cache, scratchFolder, swarm);
         this.maintenance = Timers.start("gateway cache");
         maintenance.after(Duration.ZERO, this::maintain);
         maintenance.every(MAINTENANCE_INTERVAL, this::maintain);
@@ -115,7 +103,7 @@ public final class ContentReader implements AutoCloseable {
 
     private void maintain() {
         cache.fitToDisk();
-        cache.takeUnannounced().forEach(swarm.holdings()::announce);
+        cache.takeUnannounced().forEach(swarm.library()::announce);
         cache.recordUses();
     }
 

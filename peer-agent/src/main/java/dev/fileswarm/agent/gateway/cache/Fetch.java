@@ -6,9 +6,12 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.selection.Demand;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.PrivateFiles;
 import dev.fileswarm.agent.store.StoreException;
@@ -16,8 +19,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,39 +32,36 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
     private final ContentId content;
     private final ChunkCache cache;
     private final Path scratchFolder;
-    private final Thread thread;
-    private final AtomicLong writes = new AtomicLong();
+    private final CompletableFuture<FetchHandle<Boolean>> handle = new CompletableFuture<>();
+    private volatile long writtenNanos = System.nanoTime() - TimeUnit.DAYS.toNanos(1);
     private volatile Runnable wake = () -> {};
     private volatile @Nullable PartFile part;
-    private volatile @Nullable String waitingFor;
+
     private volatile @Nullable AgentException failure;
 
-    /** Creates a download that calls {@code onEnd} as its last action. */
-    Fetch(ContentId content, ChunkCache cache, Path scratchFolder, OnDemandTransfers transfers, Consumer<Fetch> onEnd) {
+    Fetch(ContentId content, ChunkCache cache, Path scratchFolder) {
         this.content = content;
         this.cache = cache;
         this.scratchFolder = scratchFolder;
-        this.thread = Thread.ofVirtual()
-                .name("gateway-fetch-" + content.shortForm())
-                .unstarted(() -> {
-                    try {
-                        run(transfers);
-                    } finally {
-                        onEnd.accept(this);
-                    }
-                });
     }
 
-    void start() {
-        thread.start();
+    /** Starts the download, which runs {@code onEnd} as its last action. */
+    void start(OnDemandTransfers transfers, Runnable onEnd) {
+        handle.complete(FetchHandle.start(content.shortForm(), _ -> {}, listener -> {
+            try {
+                run(transfers, listener);
+                return true;
+            } finally {
+                onEnd.run();
+            }
+        }));
     }
 
-    private void run(OnDemandTransfers transfers) {
+    private void run(OnDemandTransfers transfers, AgentListener listener) {
         try {
-            transfers.run(content, this);
+            transfers.run(content, this, listener);
         } catch (AgentException e) {
-            if (e.is(ErrorCode.CONTENT_BEING_FETCHED)) waitingFor = e.getMessage();
-            else failure = e;
+            failure = e;
         } catch (IOException e) {
             failure = DiskProblems.of(
                     e instanceof StoreException known ? known : StoreException.of(e, "write", scratchFolder));
@@ -78,13 +78,13 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
         wake.run();
     }
 
-    /** Returns a number that grows while data arrives. */
-    long progress() {
-        return writes.get();
+    /** Returns how long ago data last arrived. */
+    long idleNanos() {
+        return System.nanoTime() - writtenNanos;
     }
 
     Optional<String> reasonForWaiting() {
-        return Optional.ofNullable(waitingFor);
+        return handle.join().progress().map(AgentEvent.Progress::waitingFor);
     }
 
     void requireNoFailure() throws AgentException {
@@ -120,27 +120,17 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
     }
 
     @Override
-    public void waitingFor(@Nullable String reason) {
-        waitingFor = reason;
+    public void cancel() {
+        handle.join().cancel();
     }
 
-    @Override
-    public void preempt() {
-        thread.interrupt();
-        boolean isInterrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                isInterrupted = true;
-            }
-        }
-        if (isInterrupted) Thread.currentThread().interrupt();
+    void cancelAndWait() {
+        handle.join().cancelAndWait();
     }
 
     @Override
     public void blocksWritten() {
-        writes.incrementAndGet();
+        writtenNanos = System.nanoTime();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.gateway.cache;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.download.targets.OnDemandTransfers;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -14,7 +13,7 @@ import java.util.Map;
 final class Fetches implements AutoCloseable {
     private final ChunkCache cache;
     private final Path scratchFolder;
-    private final OnDemandTransfers transfers;
+    private final ContentReader.Swarm swarm;
 
     @GuardedBy("this")
     private final Map<ContentId, Fetch> running = new HashMap<>();
@@ -22,21 +21,23 @@ final class Fetches implements AutoCloseable {
     @GuardedBy("this")
     private boolean isClosed;
 
-    Fetches(ChunkCache cache, Path scratchFolder, OnDemandTransfers transfers) {
+    Fetches(ChunkCache cache, Path scratchFolder, ContentReader.Swarm swarm) {
         this.cache = cache;
         this.scratchFolder = scratchFolder;
-        this.transfers = transfers;
+        this.swarm = swarm;
     }
 
     /** Returns the download of a content, which is started unless it runs. */
     synchronized Fetch of(ContentId content) throws AgentException {
         if (isClosed) throw new AgentException(ErrorCode.AGENT_ENDING, "the gateway is stopping", "");
-        Fetch fetch = running.get(content);
-        if (fetch == null) {
-            fetch = new Fetch(content, cache, scratchFolder, transfers, ended -> remove(content, ended));
-            running.put(content, fetch);
-            fetch.start();
-        }
+        Fetch known = running.get(content);
+        if (known != null) return known;
+        Fetch fetch = new Fetch(content, cache, scratchFolder);
+        running.put(content, fetch);
+        fetch.start(swarm.transfers(), () -> {
+            remove(content, fetch);
+            swarm.library().announce(content); // also wakes the readers, which fail or start another download
+        });
         return fetch;
     }
 
@@ -51,6 +52,6 @@ final class Fetches implements AutoCloseable {
             isClosed = true;
             fetches = List.copyOf(running.values());
         }
-        fetches.forEach(Fetch::preempt);
+        fetches.forEach(Fetch::cancelAndWait);
     }
 }

@@ -1,11 +1,10 @@
 package dev.fileswarm.agent.gateway.cache;
 
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.serve.Library;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.store.StoreException;
@@ -15,17 +14,15 @@ import dev.fileswarm.agent.transfer.FileChangedException;
 import dev.fileswarm.agent.transfer.FileInDoubtException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Copies one range of a content to a sink, waiting for each chunk until it is verified. Not thread-safe. */
 final class RangeCopy {
     private static final Logger log = LoggerFactory.getLogger(RangeCopy.class);
-
-    /** How often a waiting reader looks whether another download of this agent has got its chunk. */
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final ContentId content;
     private final ChunkLayout layout;
@@ -50,7 +47,7 @@ final class RangeCopy {
         long position = start;
         while (position < end) {
             ChunkIndex chunk = layout.chunkAt(position);
-            if (window.moveTo(chunk, held())) fetches.of(content).wake();
+            if (window.moveTo(chunk, library.held(content))) fetches.of(content).wake();
             long endInChunk = Math.min(end, layout.chunkOffset(chunk) + layout.chunkLength(chunk));
             while (position < endInChunk) {
                 BlockRun run = runAt(chunk, position, endInChunk, buffer.capacity());
@@ -94,22 +91,24 @@ final class RangeCopy {
     private void awaitAndRead(BlockRun run, ByteBuffer buffer)
             throws AgentException, IOException, InterruptedException {
         long timeoutNanos = (hasSent ? timeouts.stall() : timeouts.firstByte()).toNanos();
-        long deadlineNanos = System.nanoTime() + timeoutNanos;
-        ChunkCache.Pin pin = window.pin(run.chunk());
-        while (true) {
-            Fetch fetch = fetches.of(content);
-            long progress = fetch.progress() + held().size();
-            fetch.wake();
-            pin.await(POLL_INTERVAL);
-            if (tryRead(run, buffer)) return;
-            fetch.requireNoFailure();
-            if (fetch.progress() + held().size() > progress) deadlineNanos = System.nanoTime() + timeoutNanos;
-            else if (System.nanoTime() - deadlineNanos > 0) throw noSource(fetch);
+        long gainedNanos = System.nanoTime();
+        int heldChunks = library.held(content).size();
+        window.pin(run.chunk());
+        Semaphore changes = new Semaphore(0);
+        try (Library.Registration _ = library.watch(content, changes::release)) {
+            while (!tryRead(run, buffer)) {
+                Fetch fetch = fetches.of(content);
+                fetch.wake();
+                long idleNanos = Math.min(System.nanoTime() - gainedNanos, fetch.idleNanos());
+                if (idleNanos >= timeoutNanos) throw noSource(fetch);
+                if (changes.tryAcquire(timeoutNanos - idleNanos, TimeUnit.NANOSECONDS)) changes.drainPermits();
+                if (tryRead(run, buffer)) return;
+                fetch.requireNoFailure();
+                int heldBefore = heldChunks;
+                heldChunks = library.held(content).size();
+                if (heldChunks > heldBefore) gainedNanos = System.nanoTime();
+            }
         }
-    }
-
-    private ChunkSet held() {
-        return library.find(content).map(ContentSource::held).orElseGet(() -> ChunkSet.none(layout.chunkCount()));
     }
 
     private static AgentException noSource(Fetch fetch) {

@@ -7,14 +7,10 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.staging.KeptFiles;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Maps ranges of a tree's body to the same bytes on this machine. Thread-safe. */
 public final class ReuseMap {
-    /** 1 MiB is read at a time. */
-    private static final int RUN_BLOCKS = 64;
 
     private final TreeIndex index;
     private final KeptFiles kept;
@@ -36,7 +32,7 @@ public final class ReuseMap {
     public long missingBytes(ChunkSet chunks) {
         long bytes = 0;
         for (int chunk : chunks.indexes().toArray()) {
-            for (BlockRun run : runsOf(new ChunkIndex(chunk))) {
+            for (BlockRun run : LocalFill.runsOf(layout(), new ChunkIndex(chunk))) {
                 bytes += layout().lengthOf(run)
                         - piecesOf(run).knownBlocks().stream()
                                 .mapToLong(block ->
@@ -47,20 +43,12 @@ public final class ReuseMap {
         return bytes;
     }
 
-    ChunkLayout layout() {
+    private ChunkLayout layout() {
         return index.body().layout();
     }
 
     KeptFiles kept() {
         return kept;
-    }
-
-    /** Divides a chunk into runs that fit into memory. */
-    List<BlockRun> runsOf(ChunkIndex chunk) {
-        int blocks = layout().blockCount(chunk);
-        return IntStream.iterate(0, first -> first < blocks, first -> first + RUN_BLOCKS)
-                .mapToObj(first -> new BlockRun(chunk, first, Math.min(RUN_BLOCKS, blocks - first)))
-                .toList();
     }
 
     Pieces piecesOf(BlockRun run) {

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.tree.share;
 
+import dev.fileswarm.agent.library.Hold;
+import dev.fileswarm.agent.library.Library;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -10,17 +12,17 @@ import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the copies in the {@link TreeLibrary} that a download can build on. The caller closes what it gets. Thread-safe. */
+/** Finds the copies in the {@link Library} that a download can build on. The caller closes what it gets. Thread-safe. */
 public final class HeldTrees {
     private static final Logger log = LoggerFactory.getLogger(HeldTrees.class);
 
     /** Each copy that is searched costs reading its index, and three descriptors. */
     private static final int MAX_SEARCHED = 16;
 
-    private final TreeLibrary trees;
+    private final Library library;
 
-    public HeldTrees(TreeLibrary trees) {
-        this.trees = trees;
+    public HeldTrees(Library library) {
+        this.library = library;
     }
 
     /** The version of an artifact that was downloaded to a path. A pushed folder is the user's own, and never counts. */
@@ -31,7 +33,7 @@ public final class HeldTrees {
     /** The copy that was downloaded to a path, if its record meets a condition. */
     public Optional<LeasedCopy> downloadedTo(Path target, Predicate<TreeCopy> condition) throws IOException {
         Path realTarget = target.toRealPath();
-        return trees.served().stream()
+        return library.sources(Hold.Reason.TREE, SharedTree.class).stream()
                 .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
                         && tree.root().equals(realTarget)
                         && condition.test(tree.copy()))
@@ -43,7 +45,7 @@ public final class HeldTrees {
     public List<LeasedCopy> likeliestFor(String artifact) {
         ToLongFunction<SharedTree> rank =
                 tree -> tree.copy().artifact().equals(artifact) ? tree.copy().version() : 0;
-        return trees.served().reversed().stream()
+        return library.sources(Hold.Reason.TREE, SharedTree.class).reversed().stream()
                 .filter(tree -> tree.copy().missingSinceMillis() == 0)
                 .sorted(Comparator.comparingLong(rank).reversed())
                 .limit(MAX_SEARCHED)

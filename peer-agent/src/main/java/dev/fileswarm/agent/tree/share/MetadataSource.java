@@ -6,6 +6,7 @@ import dev.fileswarm.agent.hash.ChunkHasher;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.hash.Manifests;
 import dev.fileswarm.agent.hash.UnprovenException;
+import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
@@ -31,6 +32,10 @@ public final class MetadataSource implements ContentSource {
     public MetadataSource(ContentId content, Path file) {
         this.content = content;
         this.file = file;
+    }
+
+    public Hold hold() {
+        return new Hold(this, Hold.Reason.METADATA);
     }
 
     public Path file() {

@@ -1,8 +1,7 @@
 package dev.fileswarm.agent.tree.share;
 
 import dev.fileswarm.agent.hash.BlockHasher;
-import dev.fileswarm.agent.hash.ContentHasher;
-import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.library.FileCheck;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
@@ -13,7 +12,6 @@ import dev.fileswarm.agent.tree.BlockHashFile;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.FileIdentity;
 import dev.fileswarm.agent.tree.FileIdentityTable;
-import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.staging.FormerVersion;
@@ -29,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -88,9 +87,7 @@ final class OpenCopy implements Closeable {
     Optional<Path> findUnchanged(TreeEntry.File file) {
         try {
             Path path = locate(file);
-            return isRecorded(file, FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS))
-                    ? Optional.of(path)
-                    : Optional.empty();
+            return check(file, path).verdict() == FileCheck.Verdict.UNCHANGED ? Optional.of(path) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -127,7 +124,7 @@ final class OpenCopy implements Closeable {
             try (SteadyFile opened = SteadyFile.openForReading(path)) {
                 opened.read(into, offset);
             }
-            return isRecorded(file, FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS));
+            return check(file, path).verdict() == FileCheck.Verdict.UNCHANGED;
         } catch (EOFException | FileSystemException e) {
             return false;
         }
@@ -150,14 +147,11 @@ final class OpenCopy implements Closeable {
     boolean isIntact(TreeEntry.File file, Map<Integer, FileIdentity> rejected) throws InterruptedException {
         try {
             Path path = locate(file);
-            FileStatus status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
-            FileIdentity identity = status.identity();
-            if (isRecorded(file, identity)) return true;
-            if (status.kind() != FileStatus.Kind.FILE || identity.sizeBytes() != file.sizeBytes()) return false;
+            FileCheck check = check(file, path);
+            if (check.verdict() != FileCheck.Verdict.TOUCHED) return check.verdict() == FileCheck.Verdict.UNCHANGED;
+            FileIdentity identity = Objects.requireNonNull(check.identity());
             if (identity.equals(rejected.get(file.number()))) return false;
-            if (!ContentHasher.hash(path, ChunkLayout::standard, HashProgress.NONE)
-                    .content()
-                    .equals(file.content())) {
+            if (FileCheck.rehash(path, file.content()).isEmpty()) {
                 rejected.put(file.number(), identity);
                 return false;
             }
@@ -172,11 +166,12 @@ final class OpenCopy implements Closeable {
         }
     }
 
-    private boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {
-        return identities
-                .get(file.number())
-                .filter(recorded -> recorded.matches(identity))
-                .isPresent();
+    private FileCheck check(TreeEntry.File file, Path path) throws IOException {
+        Optional<FileIdentity> recorded = identities.get(file.number());
+        return FileCheck.of(
+                path,
+                file.sizeBytes(),
+                now -> recorded.isPresent() && recorded.get().matches(now));
     }
 
     private Path locate(TreeEntry.File file) throws IOException {

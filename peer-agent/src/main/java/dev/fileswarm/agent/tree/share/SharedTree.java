@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tree.share;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +99,14 @@ final class SharedTree implements ContentSource {
         return metadata;
     }
 
+    /** The body comes last, so that a peer that finds it also finds the index. A missing copy serves nothing. */
+    List<Hold> holds() {
+        Stream<Hold> ofMetadata =
+                copy.missingSinceMillis() == 0 ? metadata.stream().map(MetadataSource::hold) : Stream.empty();
+        return Stream.concat(ofMetadata, Stream.of(new Hold(this, Hold.Reason.TREE)))
+                .toList();
+    }
+
     LeasedCopy lease() throws IOException {
         return new LeasedCopy(copy, folder, handle.lease());
     }
@@ -160,10 +170,10 @@ final class SharedTree implements ContentSource {
     }
 
     /** Checks the files if that is due, and closes the metadata if no peer has read since the last call. */
-    void maintain() throws IOException, InterruptedException {
+    void maintain(boolean evenIfNotDue) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         try {
-            if (startNanos - nextCheckNanos < 0) return;
+            if (!evenIfNotDue && startNanos - nextCheckNanos < 0) return;
             check();
             nextCheckNanos = startNanos + CHECK_PAUSE_FACTOR * (System.nanoTime() - startNanos);
         } finally {

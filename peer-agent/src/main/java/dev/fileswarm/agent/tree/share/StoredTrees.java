@@ -33,7 +33,7 @@ public final class StoredTrees {
     }
 
     private static List<CopyFolder> recorded(Path storeFolder) throws IOException {
-        Path folder = storeFolder.resolve(TreeLibrary.FOLDER_NAME);
+        Path folder = storeFolder.resolve(SharedTrees.FOLDER_NAME);
         if (!Files.isDirectory(folder)) return List.of();
         try (Stream<Path> children = Files.list(folder)) {
             return children.map(CopyFolder::new).filter(CopyFolder::hasRecord).toList();

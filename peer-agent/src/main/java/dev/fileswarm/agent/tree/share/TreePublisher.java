@@ -45,11 +45,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Pushes a folder or a file: scans it, publishes the version, and serves it. Thread-safe. */
 public final class TreePublisher {
-    private final TreeLibrary trees;
+    private final SharedTrees trees;
     private final Artifacts artifacts;
     private final ShrinkGuard shrinkGuard;
 
-    public TreePublisher(TreeLibrary trees, Artifacts artifacts, ShrinkGuard shrinkGuard) {
+    public TreePublisher(SharedTrees trees, Artifacts artifacts, ShrinkGuard shrinkGuard) {
         this.trees = trees;
         this.artifacts = artifacts;
         this.shrinkGuard = shrinkGuard;
@@ -116,7 +116,7 @@ public final class TreePublisher {
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         } finally {
-            if (!isAdded) TreeLibrary.delete(folder);
+            if (!isAdded) SharedTrees.delete(folder);
         }
     }
 

@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds downloaded trees to the {@link TreeLibrary}, so that this peer keeps serving them. Thread-safe. */
+/** Adds downloaded trees to the {@link SharedTrees}, so that this peer keeps serving them. Thread-safe. */
 public final class TreeSeeder {
     private static final Logger log = LoggerFactory.getLogger(TreeSeeder.class);
 
-    private final TreeLibrary trees;
+    private final SharedTrees trees;
 
-    public TreeSeeder(TreeLibrary trees) {
+    public TreeSeeder(SharedTrees trees) {
         this.trees = trees;
     }
 
@@ -115,7 +115,7 @@ public final class TreeSeeder {
         } catch (IOException | UncheckedIOException e) {
             log.warn("{} is not served to other peers: {}", arrival.target(), e.toString());
         } finally {
-            if (folder != null) TreeLibrary.delete(folder);
+            if (folder != null) SharedTrees.delete(folder);
         }
     }
 

@@ -2,7 +2,7 @@
  * The trees that this peer holds: pushing them, serving their index and body from the folders where they are, and
  * noticing when those folders change.
  *
- * <p>Knows nothing of downloads. A finished download is added to the {@link dev.fileswarm.agent.tree.share.TreeLibrary}
+ * <p>Knows nothing of downloads. A finished download is added to the {@link dev.fileswarm.agent.tree.share.SharedTrees}
  * like a pushed folder.
  */
 @NullMarked

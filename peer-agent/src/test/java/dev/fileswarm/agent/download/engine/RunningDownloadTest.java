@@ -3,12 +3,12 @@ package dev.fileswarm.agent.download.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.hash.TestContent;
+import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.serve.PartFileSource;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transfer.LoggedWarnings;
@@ -172,7 +172,7 @@ class RunningDownloadTest {
 
     /** A download whose owner serves what it has and tells of each chunk. */
     private static RunningDownload startMember(LoopbackPeer self, PartFile part, LoopbackPeer... sources) {
-        self.share(new PartFileSource(part));
+        self.share(Hold.of(part).source());
         DownloadListener teller = new DownloadListener() {
             @Override
             public void verified(ChunkIndex chunk) {

@@ -6,16 +6,13 @@ import dev.fileswarm.agent.download.targets.PartialData;
 import dev.fileswarm.agent.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.ContentNames;
-import dev.fileswarm.agent.offer.Sharing;
-import dev.fileswarm.agent.people.AgentLog;
-import dev.fileswarm.agent.serve.Library;
+import dev.fileswarm.agent.serve.Heard;
+import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.DownloadEntry;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +30,10 @@ class JobRecoveryTest {
                 folder.resolve(".huge." + HUGE.shortForm() + ".part").toFile(), "rw")) {
             sparse.setLength(HUGE.sizeBytes());
         }
-        Sharing unconnected = new Sharing(new AgentLog(_ -> {}), new ContentNames(_ -> List.of()));
+        Heard heard = new Heard();
         try (Catalogue catalogue = Catalogue.open(folder.resolve("store"));
-                Library library = new Library(catalogue, unconnected);
-                UnfinishedFiles unfinished = new UnfinishedFiles(library, unconnected)) {
+                SharedFiles files = heard.open(catalogue);
+                UnfinishedFiles unfinished = new UnfinishedFiles(heard.library, files)) {
             catalogue.download(new DownloadEntry(HUGE, folder, "huge", DownloadEntry.State.PAUSED));
             JobTable table = new JobTable(new JobStore(catalogue));
             JobRecovery recovery = new JobRecovery(table, request -> new PartialData(request, unfinished));

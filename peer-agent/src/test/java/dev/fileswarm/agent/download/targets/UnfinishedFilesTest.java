@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.hash.TestContent;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.ContentNames;
-import dev.fileswarm.agent.offer.Sharing;
-import dev.fileswarm.agent.people.AgentLog;
-import dev.fileswarm.agent.serve.Library;
-import dev.fileswarm.agent.serve.LibraryListener;
+import dev.fileswarm.agent.serve.Heard;
+import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchOptions;
@@ -20,7 +18,6 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.PartFile;
-import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.transfer.Await;
 import java.io.IOException;
@@ -55,21 +52,23 @@ class UnfinishedFilesTest {
 
     private Catalogue catalogue;
     private Library library;
+    private SharedFiles sharedFiles;
     private UnfinishedFiles unfinished;
 
     @BeforeEach
     void open() throws Exception {
         catalogue = Catalogue.open(home);
-        library = new Library(catalogue, new Unheard());
-        Sharing unconnected = new Sharing(new AgentLog(line -> {}), new ContentNames(id -> List.of()));
-        unfinished = new UnfinishedFiles(library, unconnected);
+        Heard heard = new Heard();
+        library = heard.library;
+        sharedFiles = heard.open(catalogue);
+        unfinished = new UnfinishedFiles(library, sharedFiles);
     }
 
     @AfterEach
     void close() throws Exception {
         checks.forEach(check -> check.isGivenUp = true);
         unfinished.close();
-        library.close();
+        sharedFiles.close();
         catalogue.close();
     }
 
@@ -210,16 +209,5 @@ class UnfinishedFilesTest {
         part.accept(whole, content.slice(whole));
         part.finish(false);
         return part;
-    }
-
-    private static final class Unheard implements LibraryListener {
-        @Override
-        public void offered(SharedEntry entry) {}
-
-        @Override
-        public void withdrawn(SharedEntry entry, Reason reason) {}
-
-        @Override
-        public void gone(ContentId gone) {}
     }
 }

@@ -10,7 +10,7 @@ import dev.fileswarm.agent.offer.StoredShares;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.store.Spellings;
-import dev.fileswarm.agent.tree.share.TreeLibrary;
+import dev.fileswarm.agent.tree.share.SharedTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -110,7 +110,7 @@ public final class WithdrawCommand extends Command {
 
     private List<Share> withdraw(List<String> named) throws IOException, AgentException, InterruptedException {
         HomeState.checkIfStopped(
-                home(), store -> StoredShares.requireOffered(store, TreeLibrary.namingNoStoredTree(store, named)));
+                home(), store -> StoredShares.requireOffered(store, SharedTrees.namingNoStoredTree(store, named)));
         return agent().withdraw(named);
     }
 

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.download.job;
+package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.download.engine.DownloadProgress;
 import dev.fileswarm.agent.download.engine.DownloadState;
@@ -8,18 +8,18 @@ import java.time.Duration;
  * How long somebody who waits for the download of another caller bears it that nothing comes. That one has a patience of its own, or none.
  * For one thread.
  */
-final class Patience {
+public final class Patience {
     private final Duration longest; // null for ever
     private long gainedNanos;
     private long receivedBytes = -1;
 
-    /** @param seconds as of {@link dev.fileswarm.agent.service.FetchRequest}; null for ever */
-    Patience(Long seconds) {
+    /** @param seconds as of {@link dev.fileswarm.agent.service.FetchOptions}; null for ever */
+    public Patience(Long seconds) {
         this.longest = seconds == null ? null : Duration.ofSeconds(seconds);
     }
 
     /** Whether it is at an end, now that the download is so far. */
-    boolean isOver(DownloadProgress progress, long nowNanos) {
+    public boolean isOver(DownloadProgress progress, long nowNanos) {
         if (progress.receivedBytes() != receivedBytes) {
             receivedBytes = progress.receivedBytes();
             gainedNanos = nowNanos;

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.serve;
+package dev.fileswarm.agent.library;
 
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
@@ -9,11 +9,9 @@ import dev.fileswarm.agent.transfer.ContentSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Several partial sources of one content, served as one that holds every chunk that any of them holds. */
-@NullMarked
 record CombinedSource(List<ContentSource> sources) implements ContentSource {
     @Override
     public ContentId content() {

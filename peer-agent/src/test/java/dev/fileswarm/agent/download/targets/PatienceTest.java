@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.download.job;
+package dev.fileswarm.agent.download.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.serve;
+package dev.fileswarm.agent.library;
 
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** A running download as a source: what is verified already goes on to others. */
-public record PartFileSource(PartFile file) implements ContentSource {
+record PartFileSource(PartFile file) implements ContentSource {
     @Override
     public ContentId content() {
         return file.content();

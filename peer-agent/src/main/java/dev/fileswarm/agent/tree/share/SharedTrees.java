@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.tree.share;
 
+import dev.fileswarm.agent.library.FileCheck;
+import dev.fileswarm.agent.library.Hold;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.Holdings;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -12,39 +14,31 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The copies of trees that this peer serves, across restarts. Thread-safe. */
-public final class TreeLibrary implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(TreeLibrary.class);
+/** The pushed and received trees, which the home stores and the {@link Library} serves. Thread-safe. */
+public final class SharedTrees implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(SharedTrees.class);
 
     /** In the store; holds a {@link CopyFolder} for each copy. */
     static final String FOLDER_NAME = "trees";
 
-    /** A deleted folder cannot be told from one on an unmounted disk, so its metadata is kept for a while. */
-    private static final Duration KEEP_MISSING = Duration.ofDays(30);
-
     private final Path folder;
 
-    private final Holdings holdings;
+    private final Library library;
     private final AgentLog notices;
 
-    /** Changed under the lock of this object. */
-    private final List<SharedTree> trees = new CopyOnWriteArrayList<>();
-
-    public TreeLibrary(Path storeFolder, Holdings holdings, AgentLog notices) {
+    public SharedTrees(Path storeFolder, Library library, AgentLog notices) {
         this.folder = storeFolder.resolve(FOLDER_NAME);
-        this.holdings = holdings;
+        this.library = library;
         this.notices = notices;
     }
 
@@ -54,14 +48,14 @@ public final class TreeLibrary implements AutoCloseable {
             if (copyFolder.hasRecord()) load(copyFolder).ifPresent(copy -> serve(copy, copyFolder));
             else delete(copyFolder);
         }
-        for (SharedTree tree : trees) {
+        for (SharedTree tree : served()) {
             if (isSuperseded(tree)) remove(tree);
         }
     }
 
     /** An agent that ends just after an update has recorded the new version, but not yet deleted the former record. */
     private boolean isSuperseded(SharedTree tree) throws IOException {
-        for (SharedTree other : trees) {
+        for (SharedTree other : served()) {
             boolean isRival = other.copy().origin() == TreeCopy.Origin.DOWNLOADED
                     && other.copy().replaces(tree.copy());
             if (isRival && other.folder().savedAt().compareTo(tree.folder().savedAt()) > 0) return true;
@@ -103,8 +97,9 @@ public final class TreeLibrary implements AutoCloseable {
         copyFolder.sync();
         List<SharedTree> obsolete;
         synchronized (this) {
-            obsolete =
-                    trees.stream().filter(other -> copy.replaces(other.copy())).toList();
+            obsolete = served().stream()
+                    .filter(other -> copy.replaces(other.copy()))
+                    .toList();
             copyFolder.save(copy);
             serve(copy, copyFolder);
         }
@@ -113,7 +108,7 @@ public final class TreeLibrary implements AutoCloseable {
 
     /** The metadata of the newest copy at a path, from which a push can reuse hashes. */
     Optional<TreeMetadata> metadataAt(Path path) {
-        return trees.stream()
+        return served().stream()
                 .filter(tree -> tree.copy().path().equals(path.toString())
                         && tree.copy().heldChunks() == null)
                 .max(Comparator.comparingLong(tree -> tree.copy().version()))
@@ -121,13 +116,13 @@ public final class TreeLibrary implements AutoCloseable {
     }
 
     /** The copies in the order in which they were added. */
-    List<SharedTree> served() {
-        return List.copyOf(trees);
+    private List<SharedTree> served() {
+        return library.sources(Hold.Reason.TREE, SharedTree.class);
     }
 
     /** Whether all of the tree is served from this path. */
     boolean isServed(String treeId, Path path) {
-        return trees.stream()
+        return served().stream()
                 .anyMatch(tree -> tree.copy().tree().equals(treeId)
                         && tree.root().equals(path)
                         && tree.held().isComplete());
@@ -135,7 +130,7 @@ public final class TreeLibrary implements AutoCloseable {
 
     /** Forgets the copies that were downloaded to a path. */
     void forgetDownloadsAt(Path path) {
-        for (SharedTree tree : trees) {
+        for (SharedTree tree : served()) {
             if (tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
                     && tree.root().equals(path)) remove(tree);
         }
@@ -143,7 +138,7 @@ public final class TreeLibrary implements AutoCloseable {
 
     /** Whether a word of {@code withdraw} names a copy. */
     public boolean has(String word) {
-        return trees.stream().anyMatch(tree -> tree.copy().isNamedBy(word));
+        return served().stream().anyMatch(tree -> tree.copy().isNamedBy(word));
     }
 
     /**
@@ -152,7 +147,7 @@ public final class TreeLibrary implements AutoCloseable {
      */
     public List<Share> withdraw(List<String> words) {
         List<Share> withdrawn = new ArrayList<>();
-        for (SharedTree tree : trees) {
+        for (SharedTree tree : served()) {
             TreeCopy copy = tree.copy();
             Predicate<String> names =
                     copy.origin() == TreeCopy.Origin.SNAPSHOT ? copy::isNamedExactlyBy : copy::isNamedBy;
@@ -171,7 +166,7 @@ public final class TreeLibrary implements AutoCloseable {
 
     /** Fails if the words name a snapshot, which {@link #withdraw} has left alone. */
     public void requireNoSnapshot(List<String> words) throws AgentException {
-        for (SharedTree tree : trees) {
+        for (SharedTree tree : served()) {
             TreeCopy copy = tree.copy();
             if (words.stream().noneMatch(copy::isNamedBy)) continue;
             throw new AgentException(
@@ -182,14 +177,14 @@ public final class TreeLibrary implements AutoCloseable {
     }
 
     public int countPushed() {
-        return (int) trees.stream()
+        return (int) served().stream()
                 .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED)
                 .count();
     }
 
     /** The name under which notices mention the index or the body of a tree. */
     public Optional<String> nameOf(ContentId content) {
-        for (SharedTree tree : trees) {
+        for (SharedTree tree : served()) {
             if (tree.content().equals(content)) return Optional.of(tree.copy().reference());
             if (tree.metadata().stream().anyMatch(source -> source.content().equals(content)))
                 return Optional.of("the index of " + tree.copy().reference());
@@ -197,11 +192,15 @@ public final class TreeLibrary implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Looks for changed, missing and restored files. Call it periodically from a thread that may block. */
-    public void recheck() {
-        for (SharedTree tree : trees) {
+    /**
+     * Looks for changed, missing and restored files. Call it periodically from a thread that may block.
+     *
+     * @param evenIfNotDue whether to check the files of a large tree too, which is otherwise done rarely
+     */
+    public void recheck(boolean evenIfNotDue) {
+        for (SharedTree tree : served()) {
             try {
-                if (trackPresence(tree)) tree.maintain();
+                if (trackPresence(tree)) tree.maintain(evenIfNotDue);
             } catch (IOException | UncheckedIOException e) {
                 log.warn("cannot check {}: {}", tree.copy().reference(), e.toString());
             } catch (InterruptedException e) {
@@ -222,14 +221,14 @@ public final class TreeLibrary implements AutoCloseable {
             tellPublisher(copy, "is gone from the disk (shared again if it comes back)");
         } else if (isPresent) {
             replace(tree, copy.missingSince(0));
-        } else if (nowMillis - copy.missingSinceMillis() > KEEP_MISSING.toMillis()) {
+        } else if (nowMillis - copy.missingSinceMillis() > FileCheck.KEEP_MISSING.toMillis()) {
             remove(tree);
         }
         return false;
     }
 
     private synchronized void replace(SharedTree tree, TreeCopy changed) throws IOException {
-        if (!trees.contains(tree)) return;
+        if (!served().contains(tree)) return;
         tree.folder().save(changed);
         stopServing(tree);
         serve(changed, tree.folder());
@@ -237,7 +236,7 @@ public final class TreeLibrary implements AutoCloseable {
 
     private void remove(SharedTree tree) {
         synchronized (this) {
-            if (!trees.contains(tree)) return;
+            if (!served().contains(tree)) return;
 
             stopServing(tree);
         }
@@ -254,22 +253,16 @@ public final class TreeLibrary implements AutoCloseable {
     }
 
     private void serve(TreeCopy copy, CopyFolder copyFolder) {
-        SharedTree tree = new SharedTree(copy, copyFolder, this::heldChanged);
-        trees.add(tree);
-        if (copy.missingSinceMillis() != 0) return;
-        tree.metadata().forEach(holdings::serve);
-        holdings.serve(tree);
+        new SharedTree(copy, copyFolder, this::heldChanged).holds().forEach(library::serve);
     }
 
     private void stopServing(SharedTree tree) {
-        trees.remove(tree);
-        tree.metadata().forEach(holdings::forget);
-        holdings.forget(tree);
+        tree.holds().forEach(library::withdraw);
         tree.close();
     }
 
     private void heldChanged(SharedTree tree, @Nullable String changedPath) {
-        holdings.announce(tree.content());
+        library.announce(tree.content());
         if (changedPath == null) return;
         tellPublisher(
                 tree.copy(),
@@ -285,6 +278,6 @@ public final class TreeLibrary implements AutoCloseable {
 
     @Override
     public void close() {
-        trees.forEach(SharedTree::close);
+        served().forEach(SharedTree::close);
     }
 }

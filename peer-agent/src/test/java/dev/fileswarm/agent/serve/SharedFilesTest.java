@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.hash.FileStamp;
 import dev.fileswarm.agent.hash.HashProgress;
-import dev.fileswarm.agent.hash.HashedFile;
 import dev.fileswarm.agent.hash.TestContent;
+import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.serve.LibraryListener.Reason;
+import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.SharedEntry;
@@ -29,7 +29,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-class LibraryTest {
+class SharedFilesTest {
     private static final ChunkIndex FIRST = new ChunkIndex(0);
     private static final ChunkIndex SECOND = new ChunkIndex(1);
 
@@ -54,7 +53,7 @@ class LibraryTest {
     private Path home;
 
     private Catalogue catalogue;
-    private Library library;
+    private SharedFiles sharedFiles;
     private Path file;
 
     @BeforeEach
@@ -65,28 +64,28 @@ class LibraryTest {
 
     private void open() throws Exception {
         catalogue = Catalogue.open(home);
-        library = new Library(catalogue, heard);
+        sharedFiles = heard.open(catalogue);
     }
 
     @AfterEach
     void close() throws Exception {
-        library.close();
+        sharedFiles.close();
         catalogue.close();
     }
 
     @Test
     void a_shared_file_is_uploaded_from() throws Exception {
-        SharedEntry entry = library.add(file);
+        SharedEntry entry = sharedFiles.add(file);
 
         assertThat(entry.content()).isEqualTo(content.id());
         assertThat(entry.name()).isEqualTo("film.mkv");
-        assertThat(library.list()).containsExactly(entry);
+        assertThat(sharedFiles.list()).containsExactly(entry);
         assertThat(heard.take())
                 .containsExactly("offered film.mkv " + content.id().shortForm());
         ContentSource source = find(content.id());
         assertThat(source.held().isComplete()).isTrue();
         requireServes(source);
-        assertThat(library.find(TestContent.standard(5).id())).isEmpty();
+        assertThat(heard.library.find(TestContent.standard(5).id())).isEmpty();
     }
 
     private void requireServes(ContentSource source) throws IOException {
@@ -102,16 +101,16 @@ class LibraryTest {
     void sharing_it_again_changes_nothing_and_hashes_nothing() throws Exception {
         AtomicInteger hashed = new AtomicInteger();
         HashProgress counting = (done, total) -> hashed.incrementAndGet();
-        SharedEntry entry = library.add(file, "film.mkv", ChunkLayout::standard, false, counting);
+        SharedEntry entry = sharedFiles.add(file, "film.mkv", ChunkLayout::standard, false, counting);
         assertThat(hashed).hasValueGreaterThan(0);
         heard.take();
         hashed.set(0);
 
-        assertThat(library.add(file, "film.mkv", ChunkLayout::standard, false, counting))
+        assertThat(sharedFiles.add(file, "film.mkv", ChunkLayout::standard, false, counting))
                 .isEqualTo(entry);
         assertThat(heard.take()).isEmpty();
 
-        SharedEntry renamed = library.add(file, "other.mkv", ChunkLayout::standard, false, counting);
+        SharedEntry renamed = sharedFiles.add(file, "other.mkv", ChunkLayout::standard, false, counting);
         assertThat(renamed.content()).isEqualTo(entry.content());
         assertThat(hashed).hasValue(0);
         assertThat(heard.take())
@@ -122,12 +121,12 @@ class LibraryTest {
 
     @Test
     void it_is_recognised_in_a_later_run_and_served_at_once() throws Exception {
-        SharedEntry entry = library.add(file);
+        SharedEntry entry = sharedFiles.add(file);
         close();
         open();
         requireServes(find(content.id()));
         AtomicInteger hashed = new AtomicInteger();
-        assertThat(library.add(
+        assertThat(sharedFiles.add(
                         file, "film.mkv", ChunkLayout::standard, false, (done, total) -> hashed.incrementAndGet()))
                 .isEqualTo(entry);
         assertThat(hashed).hasValue(0);
@@ -135,14 +134,14 @@ class LibraryTest {
 
     @Test
     void another_layout_is_another_content_and_takes_its_place() throws Exception {
-        library.add(file);
+        sharedFiles.add(file);
         heard.take();
-        SharedEntry entry = library.add(
+        SharedEntry entry = sharedFiles.add(
                 file, "film.mkv", sizeBytes -> ChunkLayout.ofChunkCount(sizeBytes, 7), true, HashProgress.NONE);
 
         assertThat(entry.content().toString()).endsWith("-300000-n7");
         assertThat(entry.sha1()).isPresent();
-        assertThat(library.find(content.id())).isEmpty();
+        assertThat(heard.library.find(content.id())).isEmpty();
         assertThat(heard.take())
                 .hasSize(3)
                 .last()
@@ -151,7 +150,7 @@ class LibraryTest {
 
     @Test
     void a_file_that_changed_is_refused_and_withdrawn() throws Exception {
-        library.add(file);
+        sharedFiles.add(file);
         heard.take();
         ContentSource source = find(content.id());
         Files.write(file, new byte[] {1}, StandardOpenOption.APPEND);
@@ -159,8 +158,8 @@ class LibraryTest {
         assertThatThrownBy(() -> requireServes(source))
                 .isInstanceOf(FileChangedException.class)
                 .hasMessage("the file has changed since it was offered");
-        assertThat(library.find(content.id())).isEmpty();
-        assertThat(library.list()).isEmpty();
+        assertThat(heard.library.find(content.id())).isEmpty();
+        assertThat(sharedFiles.list()).isEmpty();
         assertThat(heard.take())
                 .containsExactly(
                         "withdrawn film.mkv " + content.id().shortForm() + " CHANGED",
@@ -172,7 +171,7 @@ class LibraryTest {
     @Test
     @Timeout(60)
     void a_file_that_was_touched_is_read_again_before_it_is_served_on() throws Exception {
-        library.add(file);
+        sharedFiles.add(file);
         heard.take();
         ContentSource source = find(content.id());
         Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(100)));
@@ -181,7 +180,7 @@ class LibraryTest {
         Await.until(() -> serves(content.id()));
 
         assertThat(heard.take()).as("withdrawn").isEmpty();
-        assertThat(library.list())
+        assertThat(sharedFiles.list())
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.stamp()).isEqualTo(FileStamp.of(file)));
     }
@@ -189,22 +188,22 @@ class LibraryTest {
     @Test
     @Timeout(60)
     void many_files_that_were_touched_are_found_by_one_look_at_all() throws Exception {
-        for (int i = 0; i < 20; i++) library.add(Files.write(folder.resolve("file" + i), new byte[] {(byte) i}));
+        for (int i = 0; i < 20; i++) sharedFiles.add(Files.write(folder.resolve("file" + i), new byte[] {(byte) i}));
         heard.take();
-        for (SharedEntry entry : library.list()) {
+        for (SharedEntry entry : sharedFiles.list()) {
             Files.setLastModifiedTime(entry.path(), FileTime.from(Instant.now().minusSeconds(100)));
         }
 
-        library.recheck();
+        sharedFiles.recheck();
 
-        Await.until(() -> library.list().stream().allMatch(entry -> serves(entry.content())));
+        Await.until(() -> sharedFiles.list().stream().allMatch(entry -> serves(entry.content())));
         assertThat(heard.take()).isEmpty();
     }
 
     @Test
     @Timeout(60)
     void a_file_of_the_same_size_with_other_bytes_is_not_served_and_then_withdrawn() throws Exception {
-        library.add(file);
+        sharedFiles.add(file);
         heard.take();
         ContentSource source = find(content.id());
         byte[] bytes = Files.readAllBytes(file);
@@ -216,7 +215,7 @@ class LibraryTest {
 
         heard.await("gone " + content.id().shortForm());
         assertThat(heard.take()).contains("withdrawn film.mkv " + content.id().shortForm() + " CHANGED");
-        assertThat(library.list()).isEmpty();
+        assertThat(sharedFiles.list()).isEmpty();
     }
 
     private boolean serves(ContentId id) {
@@ -233,7 +232,7 @@ class LibraryTest {
 
     @Test
     void a_file_that_was_replaced_after_being_read_is_served_anew() throws Exception {
-        library.add(file);
+        sharedFiles.add(file);
         requireServes(find(content.id()));
         byte[] bytes = content.bytes().clone();
         for (int at = 0; at < bytes.length; at++) bytes[at] ^= 1;
@@ -241,19 +240,19 @@ class LibraryTest {
         Path replacement = other.writeTo(folder.resolve("new"));
         Files.move(replacement, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
 
-        assertThat(library.add(file).content()).isEqualTo(other.id());
+        assertThat(sharedFiles.add(file).content()).isEqualTo(other.id());
         ByteBuffer read = ByteBuffer.allocate(16_384);
         find(other.id()).read(new BlockRun(SECOND, 0, 1), read);
         assertThat(read.flip()).isEqualTo(other.slice(new BlockRun(SECOND, 0, 1)));
-        assertThat(library.find(content.id())).isEmpty();
+        assertThat(heard.library.find(content.id())).isEmpty();
     }
 
     @Test
     @Timeout(60)
     void a_file_whose_size_and_time_were_put_back_after_a_change_is_found_out_when_somebody_got_bad_bytes()
             throws Exception {
-        SharedEntry entry = library.add(file);
-        ContentSource source = library.find(content.id()).orElseThrow();
+        SharedEntry entry = sharedFiles.add(file);
+        ContentSource source = heard.library.find(content.id()).orElseThrow();
         heard.take();
         FileTime time = Files.getLastModifiedTime(file);
         byte[] bytes = Files.readAllBytes(file);
@@ -261,28 +260,27 @@ class LibraryTest {
         Files.write(file, bytes);
         Files.setLastModifiedTime(file, time);
 
-        library.recheck();
-        assertThat(library.list()).containsExactly(entry); // nothing to be seen from outside
+        sharedFiles.recheck();
+        assertThat(sharedFiles.list()).containsExactly(entry); // nothing to be seen from outside
         source.doubted();
 
         heard.await("gone " + content.id().shortForm());
         assertThat(heard.take()).contains("withdrawn film.mkv " + content.id().shortForm() + " CHANGED");
-        assertThat(library.list()).isEmpty();
+        assertThat(sharedFiles.list()).isEmpty();
     }
 
     @Test
     @Timeout(60)
     void a_false_alarm_costs_one_look_and_no_offer() throws Exception {
-        SharedEntry entry = library.add(file);
+        SharedEntry entry = sharedFiles.add(file);
         AtomicInteger looks = new AtomicInteger();
         CountDownLatch looked = new CountDownLatch(1);
         AtomicLong nanos = new AtomicLong();
         DoubtedFiles doubted = new DoubtedFiles(
-                read -> {
+                (same, stamp) -> {
                     looks.incrementAndGet();
-                    return new HashedFile(read.content(), content.manifest(), read.stamp(), Optional.empty());
+                    looked.countDown();
                 },
-                (same, stamp) -> looked.countDown(),
                 changed -> {
                     throw new AssertionError("not changed");
                 },
@@ -292,19 +290,18 @@ class LibraryTest {
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(9));
         for (int i = 0; i < 100; i++) doubted.doubt(entry);
         assertThat(looks).hasValue(1);
-        assertThat(library.list()).containsExactly(entry);
+        assertThat(sharedFiles.list()).containsExactly(entry);
     }
 
     @Test
     @Timeout(60)
     void a_touched_file_is_read_although_the_one_before_could_neither_be_read_nor_withdrawn() throws Exception {
-        SharedEntry first = library.add(file);
-        SharedEntry second = library.add(TestContent.standard(10).writeTo(folder.resolve("second")));
+        SharedEntry first = sharedFiles.add(file);
+        SharedEntry second = sharedFiles.add(TestContent.standard(10).writeTo(folder.resolve("second")));
+        Files.delete(first.path());
+        Files.delete(second.path());
         CountDownLatch isSecondWithdrawn = new CountDownLatch(1);
         DoubtedFiles doubted = new DoubtedFiles(
-                touched -> {
-                    throw new IOException("it is still being written");
-                },
                 (same, stamp) -> {
                     throw new AssertionError("not read");
                 },
@@ -322,39 +319,39 @@ class LibraryTest {
 
     @Test
     void a_deleted_file_is_found_by_a_look_at_all() throws Exception {
-        library.add(file);
+        sharedFiles.add(file);
         Path kept = TestContent.standard(10).writeTo(folder.resolve("kept"));
-        library.add(kept);
+        sharedFiles.add(kept);
         heard.take();
         Files.delete(file);
 
-        library.recheck();
+        sharedFiles.recheck();
 
         assertThat(heard.take())
                 .containsExactly(
                         "withdrawn film.mkv " + content.id().shortForm() + " DELETED",
                         "gone " + content.id().shortForm());
-        assertThat(library.list()).extracting(SharedEntry::name).containsExactly("kept");
+        assertThat(sharedFiles.list()).extracting(SharedEntry::name).containsExactly("kept");
     }
 
     @Test
     void a_file_that_was_away_with_its_disk_is_served_again_as_soon_as_it_is_back_as_it_was() throws Exception {
-        SharedEntry entry = library.add(file);
+        SharedEntry entry = sharedFiles.add(file);
         moveAway();
-        assertThat(library.list()).isEmpty();
-        assertThat(library.find(content.id())).isEmpty();
+        assertThat(sharedFiles.list()).isEmpty();
+        assertThat(heard.library.find(content.id())).isEmpty();
         close();
         open();
-        library.recheck();
+        sharedFiles.recheck();
         assertThat(heard.take()).as("told once").isEmpty();
-        assertThat(library.list()).isEmpty();
+        assertThat(sharedFiles.list()).isEmpty();
 
         Files.move(home.resolve("away"), file);
-        library.recheck();
+        sharedFiles.recheck();
 
         assertThat(heard.take())
                 .containsExactly("offered film.mkv " + content.id().shortForm());
-        assertThat(library.list()).containsExactly(entry);
+        assertThat(sharedFiles.list()).containsExactly(entry);
         requireServes(find(content.id()));
     }
 
@@ -362,23 +359,23 @@ class LibraryTest {
     @Test
     @Timeout(60)
     void a_file_that_comes_back_with_another_time_is_read_and_served_again() throws Exception {
-        library.add(file);
+        sharedFiles.add(file);
         moveAway();
         Files.move(home.resolve("away"), file);
         Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(3_600)));
 
-        library.recheck();
+        sharedFiles.recheck();
 
         Await.until(() -> serves(content.id()));
     }
 
     @Test
     void a_file_that_was_away_is_known_to_whoever_shares_it_before_it_is_looked_for() throws Exception {
-        SharedEntry entry = library.add(file);
+        SharedEntry entry = sharedFiles.add(file);
         moveAway();
         Files.move(home.resolve("away"), file);
 
-        assertThat(library.add(file, "film.mkv", ChunkLayout::standard, false, (done, total) -> {
+        assertThat(sharedFiles.add(file, "film.mkv", ChunkLayout::standard, false, (done, total) -> {
                     throw new AssertionError("hashed again");
                 }))
                 .isEqualTo(entry);
@@ -387,34 +384,35 @@ class LibraryTest {
 
     @Test
     void what_is_withdrawn_while_it_is_away_or_comes_back_as_something_else_is_not_shared_again() throws Exception {
-        library.add(file);
-        Path other = library.add(TestContent.standard(10).writeTo(folder.resolve("other")))
+        sharedFiles.add(file);
+        Path other = sharedFiles
+                .add(TestContent.standard(10).writeTo(folder.resolve("other")))
                 .path();
         moveAway();
         Files.delete(other);
-        library.recheck();
-        assertThat(library.listWithAway()).hasSize(2);
-        library.withdraw(file, Reason.WITHDRAWN);
+        sharedFiles.recheck();
+        assertThat(sharedFiles.listWithAway()).hasSize(2);
+        sharedFiles.withdraw(file, Reason.WITHDRAWN);
         heard.take();
 
         Files.move(home.resolve("away"), file);
         TestContent.standard(20).writeTo(other);
-        library.recheck();
+        sharedFiles.recheck();
 
         assertThat(heard.take()).isEmpty();
-        assertThat(library.list()).isEmpty();
+        assertThat(sharedFiles.list()).isEmpty();
     }
 
     @Test
     void a_file_that_stays_away_is_forgotten_in_the_end() throws Exception {
-        SharedEntry entry = library.add(file);
+        SharedEntry entry = sharedFiles.add(file);
         Files.delete(file);
         long monthAgo = System.currentTimeMillis() - Duration.ofDays(31).toMillis();
         catalogue.share(entry.awaySince(monthAgo), content.manifest());
         close();
         open();
 
-        library.recheck();
+        sharedFiles.recheck();
 
         assertThat(catalogue.shared()).isEmpty();
         assertThat(catalogue.manifest(content.id())).isEmpty();
@@ -424,7 +422,7 @@ class LibraryTest {
     private void moveAway() throws IOException {
         Files.move(file, home.resolve("away"));
         heard.take();
-        library.recheck();
+        sharedFiles.recheck();
         assertThat(heard.take())
                 .containsExactly(
                         "withdrawn film.mkv " + content.id().shortForm() + " DELETED",
@@ -433,43 +431,44 @@ class LibraryTest {
 
     @Test
     void a_content_that_two_files_have_is_gone_with_the_second() throws Exception {
-        library.add(file);
+        sharedFiles.add(file);
         Path copy = content.writeTo(folder.resolve("copy.mkv"));
-        library.add(copy);
+        sharedFiles.add(copy);
         heard.take();
 
-        assertThat(library.withdraw(file, Reason.WITHDRAWN)).isPresent();
+        assertThat(sharedFiles.withdraw(file, Reason.WITHDRAWN)).isPresent();
         assertThat(heard.take())
                 .containsExactly("withdrawn film.mkv " + content.id().shortForm() + " WITHDRAWN");
         requireServes(find(content.id()));
-        assertThat(library.withdraw(file, Reason.WITHDRAWN)).isEmpty();
-        library.withdraw(copy, Reason.WITHDRAWN);
+        assertThat(sharedFiles.withdraw(file, Reason.WITHDRAWN)).isEmpty();
+        sharedFiles.withdraw(copy, Reason.WITHDRAWN);
         assertThat(heard.take()).endsWith("gone " + content.id().shortForm());
     }
 
     @Test
     void links_folders_and_missing_files_are_not_shared() throws Exception {
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);
-        assertThatThrownBy(() -> library.add(link))
+        assertThatThrownBy(() -> sharedFiles.add(link))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is a symbolic link");
-        assertThatThrownBy(() -> library.add(folder))
+        assertThatThrownBy(() -> sharedFiles.add(folder))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("not a regular file");
-        assertThatThrownBy(() -> library.add(folder.resolve("none")))
+        assertThatThrownBy(() -> sharedFiles.add(folder.resolve("none")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no such file");
-        assertThat(library.list()).isEmpty();
+        assertThat(sharedFiles.list()).isEmpty();
     }
 
     @Test
     void one_file_has_one_path_whatever_leads_to_it() throws Exception {
         Path link = Files.createSymbolicLink(folder.resolve("way"), folder);
-        SharedEntry entry = library.add(file);
-        assertThat(library.add(link.resolve("film.mkv"))).isEqualTo(entry);
-        assertThat(library.add(folder.resolve("../" + folder.getFileName() + "/film.mkv")))
+        SharedEntry entry = sharedFiles.add(file);
+        assertThat(sharedFiles.add(link.resolve("film.mkv"))).isEqualTo(entry);
+        assertThat(sharedFiles.add(folder.resolve("../" + folder.getFileName() + "/film.mkv")))
                 .isEqualTo(entry);
-        assertThat(library.withdraw(link.resolve("film.mkv"), Reason.WITHDRAWN)).contains(entry);
+        assertThat(sharedFiles.withdraw(link.resolve("film.mkv"), Reason.WITHDRAWN))
+                .contains(entry);
     }
 
     @Test
@@ -478,7 +477,7 @@ class LibraryTest {
         Path target = Files.createDirectory(folder.resolve("in"));
         try (PartFile part = PartFile.open(target, "fetched.mkv", content.id())) {
             part.manifest(content.manifest());
-            library.serve(part);
+            heard.library.add(Hold.of(part));
             ContentSource source = find(content.id());
             assertThat(source.held().isEmpty()).isTrue();
             part.accept(content.wholeOf(SECOND), content.slice(content.wholeOf(SECOND)));
@@ -490,14 +489,14 @@ class LibraryTest {
 
             part.accept(content.wholeOf(FIRST), content.slice(content.wholeOf(FIRST)));
             part.finish(false);
-            library.add(part, "fetched.mkv");
-            library.forget(part);
+            sharedFiles.add(part, "fetched.mkv");
+            heard.library.remove(Hold.of(part));
         }
         requireServes(find(content.id()));
         assertThat(heard.take())
                 .containsExactly("held fetched.mkv " + content.id().shortForm());
 
-        assertThat(library.add(target.resolve("fetched.mkv")).isOffered()).isTrue();
+        assertThat(sharedFiles.add(target.resolve("fetched.mkv")).isOffered()).isTrue();
         assertThat(heard.take())
                 .containsExactly("offered fetched.mkv " + content.id().shortForm());
     }
@@ -505,15 +504,15 @@ class LibraryTest {
     @Test
     void a_download_that_is_given_up_is_gone() throws Exception {
         try (PartFile part = PartFile.open(folder, "fetched.mkv", content.id())) {
-            library.serve(part);
-            library.forget(part);
+            heard.library.add(Hold.of(part));
+            heard.library.withdraw(Hold.of(part));
         }
-        assertThat(library.find(content.id())).isEmpty();
+        assertThat(heard.library.find(content.id())).isEmpty();
         assertThat(heard.take()).containsExactly("gone " + content.id().shortForm());
     }
 
     private ContentSource find(ContentId id) {
-        return library.find(id).orElseThrow();
+        return heard.library.find(id).orElseThrow();
     }
 
     @Test
@@ -521,18 +520,18 @@ class LibraryTest {
         Files.createFile(folder.resolve("config.toml"));
         Path key = Files.createFile(folder.resolve("key"));
 
-        assertThatThrownBy(() -> library.add(key)).hasMessageContaining("Fileswarm's private files");
-        library.add(file);
+        assertThatThrownBy(() -> sharedFiles.add(key)).hasMessageContaining("Fileswarm's private files");
+        sharedFiles.add(file);
     }
 
     @Test
     void what_turns_out_to_be_a_key_of_a_home_is_shared_no_more_from_the_next_start_on() throws Exception {
-        library.add(Files.createFile(folder.resolve("key")));
-        library.add(file);
+        sharedFiles.add(Files.createFile(folder.resolve("key")));
+        sharedFiles.add(file);
         Files.createFile(folder.resolve("config.toml"));
         close();
         open();
 
-        assertThat(library.list()).extracting(SharedEntry::name).containsExactly("film.mkv");
+        assertThat(sharedFiles.list()).extracting(SharedEntry::name).containsExactly("film.mkv");
     }
 }

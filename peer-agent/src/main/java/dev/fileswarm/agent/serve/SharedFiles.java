@@ -1,19 +1,20 @@
 package dev.fileswarm.agent.serve;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.hash.ContentHasher;
 import dev.fileswarm.agent.hash.FileStamp;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.hash.HashedFile;
+import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Manifest;
-import dev.fileswarm.agent.serve.LibraryListener.Reason;
+import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.HashedEntry;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.SafeFileName;
 import dev.fileswarm.agent.store.SharedEntry;
-import dev.fileswarm.agent.transfer.ContentSource;
 import dev.fileswarm.agent.transfer.FileChangedException;
 import dev.fileswarm.agent.transfer.FileInDoubtException;
 import java.io.IOException;
@@ -26,15 +27,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * All that this peer can upload: shared files, which the catalogue keeps, and running downloads. Thread-safe.
+ * The offered and downloaded files, which the catalogue stores and the {@link Library} serves. Thread-safe.
  *
  * <p>A path is shared once; sharing it again in another layout, under another name or with other bytes replaces it.
  */
-public final class Library implements AutoCloseable {
+@NullMarked
+public final class SharedFiles implements AutoCloseable {
     private static final int MAX_OPEN_FILES = 128;
 
     /** A file uses every core; more at once only make the disk seek. The second lets a small file past a large one. */
@@ -42,45 +47,46 @@ public final class Library implements AutoCloseable {
 
     private final Catalogue catalogue;
     private final AwayFiles away;
-    private final LibraryListener listener;
+    private final SharedFilesListener listener;
     private final OpenFiles openFiles = new OpenFiles(MAX_OPEN_FILES);
-    private final Sources sources = new Sources();
-    /** Held while catalogue and sources change together; taken before their own locks, and never while telling. */
+    private final Library library;
+    private final Map<Path, SharedFile> byPath = new ConcurrentHashMap<>();
+    /** Held while the catalogue and the library change together; taken before their own locks, and never while telling. */
     private final Object changeLock = new Object();
 
-    /** Guarded by changeLock. */
+    @GuardedBy("changeLock")
     private final Map<Path, FileStamp> withdrawnByHand = new HashMap<>();
 
-    private final DoubtedFiles doubted =
-            new DoubtedFiles(this::readAgain, this::foundSame, this::foundChanged, System::nanoTime);
+    private final DoubtedFiles doubted = new DoubtedFiles(this::foundSame, this::foundChanged, System::nanoTime);
 
     private final Semaphore hashing = new Semaphore(MAX_HASHING, true);
 
-    /** Holds what the catalogue has, but for {@link OwnFiles}; says nothing of it to the listener, who has {@link #list}. */
-    public Library(Catalogue catalogue, LibraryListener listener) {
+    /** Adds the files of the catalogue to the library, except {@link OwnFiles}, without announcing them. */
+    public SharedFiles(Catalogue catalogue, Library library, SharedFilesListener listener) {
+        this.library = library;
         this.catalogue = catalogue;
         this.away = new AwayFiles(catalogue);
         this.listener = listener;
         for (SharedEntry entry : catalogue.shared()) {
             if (OwnFiles.hold(entry.path())) catalogue.unshare(entry.path());
             else if (entry.isAway()) away.known(entry);
-            else sources.put(source(entry));
+            else hold(entry);
         }
     }
 
-    private SharedFile source(SharedEntry entry) {
-        return new SharedFile(entry, () -> manifestOf(entry), openFiles, this::foundChanged, doubted);
+    /** Returns the file that had the path until now. */
+    private Optional<SharedFile> hold(SharedEntry entry) {
+        SharedFile file = new SharedFile(entry, () -> manifestOf(entry), openFiles, this::foundChanged, doubted);
+        library.add(file.hold());
+        Optional<SharedFile> former = Optional.ofNullable(byPath.put(entry.path(), file));
+        former.ifPresent(replaced -> library.remove(replaced.hold()));
+        return former;
     }
 
     private Manifest manifestOf(SharedEntry entry) {
         return catalogue
                 .manifest(entry.content())
                 .orElseThrow(() -> new IllegalStateException(entry.name() + " was withdrawn meanwhile"));
-    }
-
-    /** Where an upload of this content reads from. */
-    public Optional<ContentSource> find(ContentId content) {
-        return sources.find(content);
     }
 
     /** Shares a file under its own name, in the standard layout. */
@@ -161,12 +167,6 @@ public final class Library implements AutoCloseable {
         }
     }
 
-    private HashedFile readAgain(SharedEntry entry) throws IOException, InterruptedException {
-        LongFunction<ChunkLayout> sameLayout =
-                size -> size == entry.content().sizeBytes() ? entry.content().layout() : ChunkLayout.standard(size);
-        return hash(entry.path(), sameLayout, false, HashProgress.NONE);
-    }
-
     private HashedFile hash(Path path, LongFunction<ChunkLayout> layoutOf, boolean withSha1, HashProgress progress)
             throws IOException, InterruptedException {
         hashing.acquire();
@@ -189,7 +189,7 @@ public final class Library implements AutoCloseable {
         synchronized (changeLock) {
             catalogue.shareAll(files);
             for (HashedEntry file : files) {
-                formers.add(sources.put(source(file.entry())));
+                formers.add(hold(file.entry()));
                 withdrawnByHand.remove(file.entry().path());
             }
         }
@@ -198,7 +198,7 @@ public final class Library implements AutoCloseable {
 
     private void tellShared(SharedEntry entry, Optional<SharedFile> former) {
         dropOpen(entry.path());
-        listener.offered(entry);
+        library.announce(entry.content());
         former.map(SharedFile::entry)
                 .filter(old ->
                         !old.content().equals(entry.content()) || !old.name().equals(entry.name()))
@@ -214,17 +214,18 @@ public final class Library implements AutoCloseable {
                     .isPresent();
             if (!isSame) return;
             catalogue.share(former, manifestOf(former));
-            sources.put(source(former));
+            hold(former);
         }
     }
 
     /** Stops sharing a file. @return what it was shared as */
-    public Optional<SharedEntry> withdraw(Path file, Reason reason) {
-        Path path = SharedPath.ofGone(file);
+    public Optional<SharedEntry> withdraw(Path shared, Reason reason) {
+        Path path = SharedPath.ofGone(shared);
         Optional<SharedEntry> withdrawn;
         synchronized (changeLock) {
             withdrawn = reason == Reason.DELETED ? away.add(path) : catalogue.unshare(path);
-            sources.remove(path);
+            SharedFile file = byPath.remove(path);
+            if (file != null) library.remove(file.hold());
             if (reason == Reason.WITHDRAWN) {
                 withdrawn.ifPresent(entry -> withdrawnByHand.put(path, entry.stamp()));
             }
@@ -251,9 +252,10 @@ public final class Library implements AutoCloseable {
             SharedEntry now = new SharedEntry(
                     entry.path(), entry.name(), entry.content(), stamp, entry.sha1(), entry.isOffered());
             catalogue.share(now, manifestOf(entry));
-            sources.put(source(now));
+            hold(now);
         }
         dropOpen(entry.path()); // the same bytes may be another file
+        library.tellWatchers(entry.content());
     }
 
     private boolean isCurrent(SharedEntry entry) {
@@ -272,8 +274,9 @@ public final class Library implements AutoCloseable {
         synchronized (changeLock) {
             if (!isCurrent(wasAway)) return;
             catalogue.share(entry, manifestOf(entry));
-            sources.put(source(entry));
+            hold(entry);
         }
+        library.announce(entry.content());
         listener.back(entry);
     }
 
@@ -285,7 +288,7 @@ public final class Library implements AutoCloseable {
 
     private void tellWithdrawn(SharedEntry entry, Reason reason) {
         listener.withdrawn(entry, reason);
-        if (sources.find(entry.content()).isEmpty()) listener.gone(entry.content());
+        if (sharedAs(entry.content()).isEmpty()) library.announce(entry.content());
     }
 
     /** What the file at this path is shared as. */
@@ -298,11 +301,11 @@ public final class Library implements AutoCloseable {
      * those that were away.
      */
     public void recheck() {
-        for (SharedFile file : sources.sharedFiles()) {
+        for (SharedFile file : byPath.values()) {
             try {
                 file.requireUnchanged();
             } catch (FileChangedException | FileInDoubtException e) {
-                // what follows from it is under way
+                // the file has been withdrawn, or is being hashed again
             } catch (IOException e) { // a folder that may not be read any more, or a disk that fails
                 if (isCurrent(file.entry())) withdraw(file.entry().path(), Reason.DELETED);
             }
@@ -317,7 +320,7 @@ public final class Library implements AutoCloseable {
 
     /** How many files are shared; cheaper than the list of them. */
     public int count() {
-        return sources.countFiles();
+        return byPath.size();
     }
 
     /** How many files are offered, those that are away among them. */
@@ -339,26 +342,9 @@ public final class Library implements AutoCloseable {
 
     /** The files that are shared with this content, in the order in which they came. */
     public List<SharedEntry> sharedAs(ContentId content) {
-        return sources.sharedFiles(content).stream().map(SharedFile::entry).toList();
-    }
-
-    /** Uploads what a running download holds, until {@link #forget}. */
-    public void serve(PartFile file) {
-        sources.putPart(new PartFileSource(file));
-    }
-
-    public void forget(PartFile file) {
-        sources.removePart(new PartFileSource(file));
-        if (sources.find(file.content()).isEmpty()) listener.gone(file.content());
-    }
-
-    /** Uploads from a source of the caller, who also announces it, until {@link #forget(ContentSource)}. */
-    public void serve(ContentSource source) {
-        sources.putPart(source);
-    }
-
-    public void forget(ContentSource source) {
-        sources.removePart(source);
+        return library.holds(content).stream()
+                .flatMap(hold -> hold.source() instanceof SharedFile file ? Stream.of(file.entry()) : Stream.empty())
+                .toList();
     }
 
     @Override

@@ -1,0 +1,30 @@
+package dev.fileswarm.agent.library;
+
+import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.store.PartFile;
+import dev.fileswarm.agent.transfer.ContentSource;
+
+/** A source of verified bytes of one content, and the reason why the agent has it. */
+public record Hold(ContentSource source, Reason reason) {
+    /** Why the agent holds a content. */
+    public enum Reason {
+        /** A whole file that was offered or downloaded. */
+        FILE,
+        /** The body of a pushed or received tree. */
+        TREE,
+        /** The index or the cut list of a tree. */
+        METADATA,
+        /** An unfinished download. */
+        DOWNLOAD,
+        /** Chunks in the gateway's cache. */
+        CACHE
+    }
+
+    public static Hold of(PartFile unfinished) {
+        return new Hold(new PartFileSource(unfinished), Reason.DOWNLOAD);
+    }
+
+    public ContentId content() {
+        return source.content();
+    }
+}
