@@ -45,6 +45,11 @@ public interface AgentService {
     /** Asks the tracker at another address of the same cluster first from now on. @param address as in the settings */
     void askFirst(String address) throws AgentException, IOException;
 
+    /** Names and searches at the tracker. */
+    default LookupService lookups() {
+        throw new UnsupportedOperationException("lookups");
+    }
+
     /** Downloads that run, are paused, or came to their end. */
     DownloadsService downloads();
 

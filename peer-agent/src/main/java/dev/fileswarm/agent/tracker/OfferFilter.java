@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.model.PeerName;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * Which offers to list; null means any.
@@ -9,7 +11,12 @@ import dev.fileswarm.agent.model.PeerName;
  * @param name the whole name of the file, in which case counts
  */
 public record OfferFilter(
-        String words, String name, PeerName owner, Long minSizeBytes, Long maxSizeBytes, Boolean online) {
+        String words,
+        String name,
+        @JsonSerialize(using = ToStringSerializer.class) PeerName owner,
+        Long minSizeBytes,
+        Long maxSizeBytes,
+        Boolean online) {
     public static final OfferFilter ALL = new OfferFilter(null, null, null, null, null, null);
 
     public static OfferFilter ofWords(String words) {

@@ -1,0 +1,58 @@
+package dev.fileswarm.agent.service;
+
+import dev.fileswarm.agent.tracker.OfferFilter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves names and searches at the tracker. It needs neither a sign-in nor the home's lock, so a command runs it in its own
+ * process where no agent can. Thread-safe in an agent.
+ */
+@NullMarked
+public interface LookupService {
+    /** The code of an agent's error for any failure of its tracker. The caller then asks the tracker itself. */
+    String TRACKER_FAILED = "tracker-failed";
+
+    /** The advice for a name that resembles no offered file's. */
+    String SEARCH_ADVICE = "fileswarm search WORD";
+
+    /** @param cut whether there are more than the limit */
+    record Offers(List<FileRow> rows, boolean cut) {}
+
+    /**
+     * @param name a file name that the content is offered under; null if only its whole id was given
+     * @param cached whether the tracker was unreachable, so that the cached file list was used
+     */
+    record OfferedFile(String content, @Nullable String name, boolean cached) {}
+
+    /** Whether lookups now go to one of these trackers, which are written as in the settings. */
+    boolean asks(List<String> trackers) throws AgentException, IOException;
+
+    Offers offers(OfferFilter filter, int limit) throws AgentException, IOException;
+
+    /**
+     * Finds the one file that a name, a content id or a prefix of an id means.
+     *
+     * @param owner the only peer whose offers count, or null for all
+     */
+    OfferedFile file(String text, @Nullable String owner) throws AgentException, IOException;
+
+    /**
+     * Returns the name for a file that was asked for by id: the given owner's name for it, or else the first one that it was
+     * offered under. Later names do not count, because any peer can add them.
+     */
+    String nameOf(OfferedFile file, @Nullable String owner) throws AgentException, IOException;
+
+    /** Returns the latest versions of the matching artifacts, for display: their signatures are not checked. */
+    List<ArtifactVersion> artifacts(@Nullable String words, @Nullable String owner, int limit)
+            throws AgentException, IOException;
+
+    /** Returns the first few artifacts with the name of a reference, as {@code OWNER/NAME}. Empty if the tracker cannot tell. */
+    List<String> namesakes(String reference) throws AgentException, IOException;
+
+    /** Returns advice that names the artifact which a mistyped reference may mean. */
+    Optional<String> suggestArtifact(String reference) throws AgentException, IOException;
+}
