@@ -19,10 +19,12 @@ public interface LookupService {
     /** The advice for a name that resembles no offered file's. */
     String SEARCH_ADVICE = "fileswarm search WORD";
 
-    /** @param cut whether there are more than the limit */
+    /** The first offers, and whether the limit has cut more off. */
     record Offers(List<FileRow> rows, boolean cut) {}
 
     /**
+     * The file that an argument means.
+     *
      * @param name a file name that the content is offered under; null if only its whole id was given
      * @param cached whether the tracker was unreachable, so that the cached file list was used
      */
