@@ -16,6 +16,7 @@ import dev.fileswarm.agent.offer.Standing;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.BanList;
 import dev.fileswarm.agent.people.People;
+import dev.fileswarm.agent.people.TrackerLookups;
 import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
@@ -30,6 +31,7 @@ import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PeopleService;
@@ -258,6 +260,11 @@ public final class Agent implements AgentService, AutoCloseable {
     /** Waits until somebody has asked it to stop. */
     public void awaitStop() throws InterruptedException {
         stopRequested.await();
+    }
+
+    @Override
+    public LookupService lookups() {
+        return TrackerLookups.ofAgent(tracker, standing::isOnline, settings.home());
     }
 
     @Override
