@@ -8,16 +8,19 @@
     </parent>
     <artifactId>end-to-end</artifactId>
     <name>Fileswarm end-to-end tests</name>
-    <description>Runs the packaged launcher as separate processes.</description>
+    <description>Runs the packaged tracker and agent together: in the tests' JVM, and through the launcher where the process matters.</description>
 
     <properties>
         <!-- The launcher under test. CI also names the one of an unpacked package. -->
         <launcher.executable>${project.basedir}/../fileswarm</launcher.executable>
         <!-- The launcher command that runs before the first test. Training the start-up caches takes longer than it saves here. -->
         <launcher.preparation>unpack</launcher.preparation>
-        <!-- The tests start hundreds of JVMs that live for seconds. These options make each start cheaper. -->
+        <!-- The tests start JVMs that live for seconds. These options make each start cheaper. -->
         <launcher.jvm.options>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</launcher.jvm.options>
-        <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler.options>
+        <!-- Whether every command, agent and tracker goes through the launcher, instead of most running in the tests' JVM. -->
+        <launcher.always>false</launcher.always>
+        <!-- Many agents and trackers share this JVM, so their virtual threads get more carriers than there are processors. -->
+        <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -Djdk.virtualThreadScheduler.parallelism=8</test.compiler.options>
     </properties>
 
     <dependencies>
@@ -90,9 +93,11 @@
                                 <fileswarm.launcher>${project.basedir}/../fileswarm</fileswarm.launcher>
                                 <fileswarm.executable>${launcher.executable}</fileswarm.executable>
                                 <fileswarm.preparation>${launcher.preparation}</fileswarm.preparation>
+                                <fileswarm.processes>${launcher.always}</fileswarm.processes>
                             </systemPropertyVariables>
                             <environmentVariables>
                                 <FILESWARM_JAVA_OPTS>${launcher.jvm.options}</FILESWARM_JAVA_OPTS>
+                                <FILESWARM_NO_BUILD>1</FILESWARM_NO_BUILD>
                                 <FILESWARM_NO_TRAIN>1</FILESWARM_NO_TRAIN>
                                 <FILESWARM_CACHE_DIR>${project.basedir}/../target/cache</FILESWARM_CACHE_DIR>
                             </environmentVariables>
@@ -145,12 +150,13 @@
                 </dependency>
             </dependencies>
         </profile>
-        <!-- Runs the programs as users do: with start-up caches and the launcher's own JVM options. -->
+        <!-- Runs the programs as users do: as processes, with start-up caches and the launcher's own JVM options. -->
         <profile>
             <id>long</id>
             <properties>
                 <launcher.preparation>train</launcher.preparation>
                 <launcher.jvm.options/>
+                <launcher.always>true</launcher.always>
             </properties>
         </profile>
     </profiles>

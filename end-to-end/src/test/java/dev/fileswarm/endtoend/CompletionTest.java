@@ -20,7 +20,8 @@ class CompletionTest {
     void completion_knows_the_options_that_the_other_programs_help_shows(String program) {
         Fileswarm fileswarm = Fileswarm.at(folder);
         String help = fileswarm.run(program, "--help").expect(0).out();
-        String script = fileswarm.run("completion", "bash").expect(0).out();
+        String script =
+                Fileswarm.inProcess(folder).run("completion", "bash").expect(0).out();
 
         String completed = script.lines()
                 .filter(line -> line.strip().startsWith(program + ") "))

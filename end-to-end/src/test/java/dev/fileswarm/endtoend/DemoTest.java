@@ -3,9 +3,12 @@ package dev.fileswarm.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** CI runs the demo from the archive, in {@code .ci/test-package}. */
+@Tag("long")
 class DemoTest {
     @TempDir
     Path folder;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -32,7 +33,7 @@ class EverythingEndsTest {
 
     @BeforeAll
     void startNetwork(@TempDir Path folder) {
-        network = Network.start(folder);
+        network = Network.startWithTrackerProcess(folder);
         var peers = network.peers("anna", "ben");
         anna = peers.getFirst();
         ben = peers.getLast();
@@ -44,10 +45,12 @@ class EverythingEndsTest {
     }
 
     @Test
+    @Tag("long")
     void a_killed_tracker_knows_everything_it_acknowledged_when_it_is_back() throws IOException {
         Path file = offered("kept.bin", MEBIBYTE, 1);
 
-        network.restartTracker();
+        network.tracker().kill();
+        network.startTrackerAgain();
 
         Path into = network.folder("after");
         network.home("ben")
@@ -94,7 +97,7 @@ class EverythingEndsTest {
 
     @Test
     void a_killed_provider_offers_the_same_again_when_it_is_back() throws IOException {
-        Running dora = network.peer("dora");
+        Running dora = network.peerProcess("dora");
         Path file = network.file("again.bin", MEBIBYTE, 4);
         network.home("dora").run("offer", file.toString()).expect(0);
         dora.kill();
@@ -121,7 +124,8 @@ class EverythingEndsTest {
         assertThat(half.get("heldChunks").asInt()).isEqualTo(100);
 
         // Throttled, so that the download cannot finish before the kill.
-        Running rest = carla.start("get", "resumed.bin", "--limit-down", "1MB/s", "--into", into.toString(), "--json");
+        Running rest = carla.asProcess()
+                .start("get", "resumed.bin", "--limit-down", "1MB/s", "--into", into.toString(), "--json");
         rest.await("\"type\":\"progress\"");
         rest.kill();
         assertThat(into.resolve("resumed.bin")).doesNotExist();

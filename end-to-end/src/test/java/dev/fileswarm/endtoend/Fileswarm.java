@@ -1,22 +1,29 @@
 package dev.fileswarm.endtoend;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the packaged launcher as a person would, in a home of its own. */
+/**
+ * Runs commands as a user would, in one home: through the launcher, or in this JVM, which saves a JVM start for each command.
+ * Both ways use real sockets and files. With {@code -Dfileswarm.processes=true}, every command goes through the launcher.
+ */
 final class Fileswarm {
     /** The longest wait for a command or for its effect. */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    static final Path CHECKOUT =
+            Path.of(System.getProperty("fileswarm.launcher")).normalize().getParent();
 
     /** The checkout's launcher, or a package's. */
     private static final Path LAUNCHER = prepared(Path.of(System.getProperty("fileswarm.executable")));
@@ -25,12 +32,15 @@ final class Fileswarm {
     private final List<String> prefix;
     private final Map<String, String> environment;
     private final long limitSeconds;
+    private final boolean isProcess;
 
-    private Fileswarm(Path home, List<String> prefix, Map<String, String> environment, long limitSeconds) {
+    private Fileswarm(
+            Path home, List<String> prefix, Map<String, String> environment, long limitSeconds, boolean isProcess) {
         this.home = home;
         this.prefix = prefix;
         this.environment = environment;
         this.limitSeconds = limitSeconds;
+        this.isProcess = isProcess;
     }
 
     /** Unpacks the tracker, or trains the start-up caches as well, as the build says. */
@@ -50,24 +60,38 @@ final class Fileswarm {
         }
     }
 
+    /** Starts a process for each command. */
     static Fileswarm at(Path home) {
-        return new Fileswarm(home, List.of(), Map.of(), TIMEOUT.toSeconds());
+        return new Fileswarm(home, List.of(), Map.of(), TIMEOUT.toSeconds(), true);
+    }
+
+    /**
+     * Runs the agent's commands, and a tracker with valid options, in this JVM. Log messages then go to the test's log, not
+     * to the command's output.
+     */
+    static Fileswarm inProcess(Path home) {
+        return new Fileswarm(home, List.of(), Map.of(), TIMEOUT.toSeconds(), Boolean.getBoolean("fileswarm.processes"));
+    }
+
+    /** For tests whose subject is the process: a kill, a signal, the launcher or the JVM's options. */
+    Fileswarm asProcess() {
+        return new Fileswarm(home, prefix, environment, limitSeconds, true);
     }
 
     Fileswarm with(String variable, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new Fileswarm(home, prefix, more, limitSeconds);
+        return new Fileswarm(home, prefix, more, limitSeconds, isProcess);
     }
 
     /** Run by another program, such as one that changes the user. */
     Fileswarm through(String... program) {
-        return new Fileswarm(home, List.of(program), environment, limitSeconds);
+        return new Fileswarm(home, List.of(program), environment, limitSeconds, true);
     }
 
     /** For commands that take long. */
     Fileswarm within(long seconds) {
-        return new Fileswarm(home, prefix, environment, seconds);
+        return new Fileswarm(home, prefix, environment, seconds, isProcess);
     }
 
     /** What a finished command left behind. */
@@ -87,57 +111,59 @@ final class Fileswarm {
 
     /** Runs a command that is given these lines on its standard input. */
     Result typing(String lines, String... arguments) {
-        try {
-            Path out = Files.createTempFile("fileswarm-test", ".out");
-            Path err = Files.createTempFile("fileswarm-test", ".err");
-            try {
-                Process process = builder(arguments)
-                        .redirectOutput(out.toFile())
-                        .redirectError(err.toFile())
-                        .start();
-                try (OutputStream in = process.getOutputStream()) {
-                    in.write(lines.getBytes(StandardCharsets.UTF_8));
-                } catch (IOException e) {
-                    // it ended without reading them all
-                }
-                if (!process.waitFor(limitSeconds, TimeUnit.SECONDS)) {
-                    process.destroyForcibly();
-                    throw new AssertionError("not done after " + limitSeconds + " s: " + String.join(" ", arguments)
-                            + "\n" + Files.readString(err));
-                }
-                return new Result(
-                        process.exitValue(),
-                        new String(Files.readAllBytes(out), StandardCharsets.UTF_8),
-                        Files.readString(err));
-            } finally {
-                Files.delete(out);
-                Files.delete(err);
-            }
+        Process process = launch(false, arguments);
+        CompletableFuture<String> out = readAll(process.getInputStream());
+        CompletableFuture<String> err = readAll(process.getErrorStream());
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(lines.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            // it ended without reading them all
+        }
+        try {
+            if (!process.waitFor(limitSeconds, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                throw new AssertionError("not done after " + limitSeconds + " s: " + String.join(" ", arguments) + "\n"
+                        + err.exceptionally(Throwable::toString)
+                                .completeOnTimeout("", 10, TimeUnit.SECONDS)
+                                .join());
+            }
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
+        return new Result(process.exitValue(), out.join(), err.join());
+    }
+
+    private static CompletableFuture<String> readAll(InputStream stream) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (stream) {
+                        return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
     }
 
     /** Starts a command that runs until it is stopped. */
     Running start(String... arguments) {
-        try {
-            return new Running(builder(arguments).redirectErrorStream(true).start(), String.join(" ", arguments));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new Running(launch(true, arguments), String.join(" ", arguments));
     }
 
-    private ProcessBuilder builder(String... arguments) {
+    private Process launch(boolean mergesErrors, String... arguments) {
         List<String> command = new ArrayList<>(prefix);
         command.add(LAUNCHER.toString());
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(mergesErrors);
         builder.environment().put("FILESWARM_HOME", home.toString());
         builder.environment().put("FILESWARM_NO_BUILD", "1");
         builder.environment().put("NO_COLOR", "1");
         builder.environment().putAll(environment);
-        return builder;
+        if (!isProcess) return new InProcessCommand(List.of(arguments), builder.environment(), mergesErrors);
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -32,7 +32,7 @@ class InstallLineTest {
                 "#!/bin/sh\nexec '" + System.getProperty("fileswarm.launcher") + "' \"$@\"\n");
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
         shell("tar -czf fileswarm-agent-1.0.0-linux-$(uname -m).tar.gz top", "builder");
-        tracker = Fileswarm.at(folder.resolve("tracker"))
+        tracker = Fileswarm.inProcess(folder.resolve("tracker"))
                 .start(
                         "tracker",
                         "--port=0",
@@ -46,7 +46,7 @@ class InstallLineTest {
 
     @AfterAll
     static void stopTracker() {
-        tracker.kill();
+        tracker.stop();
     }
 
     private static String shell(String command, String machine) throws IOException, InterruptedException {

@@ -22,7 +22,8 @@ class JoinTest {
 
     @BeforeAll
     static void startClosedTracker(@TempDir Path home) {
-        tracker = Fileswarm.at(home).start("tracker", "--bind", "0.0.0.0", "--port", "0", "--management-port", "0");
+        tracker = Fileswarm.inProcess(home)
+                .start("tracker", "--bind", "0.0.0.0", "--port", "0", "--management-port", "0");
         link = tracker.await("(https://\\S+#\\S+\\.\\S+)").group(1).replaceFirst("//[^:/]+:", "//127.0.0.1:");
         tracker.await("listening on https");
     }
@@ -52,13 +53,13 @@ class JoinTest {
     void a_closed_tracker_lets_nobody_in_without_the_secret() {
         String withoutSecret = link.replaceFirst("\\.[^.]*$", "");
         String wrongSecret = withoutSecret + "." + ANOTHERS_SECRET;
-        Fileswarm eve = Fileswarm.at(folder.resolve("eve"));
+        Fileswarm eve = Fileswarm.inProcess(folder.resolve("eve"));
 
         assertThat(eve.run("join", withoutSecret).expect(4).err()).contains("secret");
         assertThat(eve.run("join", wrongSecret, "--name", "eve").expect(4).err())
                 .contains("secret")
                 .doesNotContain("Exception");
-        assertThat(Fileswarm.at(folder.resolve("mallory"))
+        assertThat(Fileswarm.inProcess(folder.resolve("mallory"))
                         .run("list", "--tracker", withoutSecret)
                         .expect(4)
                         .err())

@@ -50,7 +50,7 @@ final class KillRounds {
         this.name = "killed-" + seed;
         this.file = payload.create(network, "provided/" + name, seed);
         this.into = network.folder("into-" + seed);
-        this.provider = network.peer(provider());
+        this.provider = network.peerProcess(provider());
         network.home(provider()).run(payload.shareCommand(), file.toString()).expect(0);
         network.home(downloader()).run("register", downloader()).expect(0);
     }
@@ -59,6 +59,7 @@ final class KillRounds {
     void round(Victim chosen) throws IOException {
         Victim victim = chosen != null ? chosen : byLot();
         Running get = network.home(downloader())
+                .asProcess()
                 .start("get", name, "--into", into.toString(), "--json", "--give-up-after", "100");
         long moment = random.nextInt(LONGEST_MILLIS);
         if (get.awaitOrEnd("\"bytes\":[1-9]") || get.endsWithin(moment)) {
@@ -71,15 +72,16 @@ final class KillRounds {
             case DOWNLOADER -> get.kill();
             case PROVIDER -> {
                 provider.kill();
-                provider = network.peer(provider());
+                provider = network.peerProcess(provider());
                 finish(get);
                 return;
             }
             case EVERYBODY -> {
                 provider.kill();
                 get.kill();
-                network.restartTracker();
-                provider = network.peer(provider());
+                network.tracker().kill();
+                network.startTrackerAgain();
+                provider = network.peerProcess(provider());
             }
         }
         keptBytes = Math.max(keptBytes, get.lastNumber("\"bytes\":([0-9]+)"));

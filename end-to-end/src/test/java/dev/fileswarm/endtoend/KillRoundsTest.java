@@ -51,7 +51,7 @@ class KillRoundsTest {
     /** Takes rounds until none is left; where one goes wrong, the other networks end as well. */
     private void rounds(long its, KillPayload payload) throws IOException {
         boolean isRight = false;
-        try (Network network = Network.start(folder.resolve("seed-" + its))) {
+        try (Network network = Network.startWithTrackerProcess(folder.resolve("seed-" + its))) {
             KillRounds kills = new KillRounds(network, its, payload);
             for (int round = 1; left.getAndDecrement() > 0; round++) {
                 kills.round(null);

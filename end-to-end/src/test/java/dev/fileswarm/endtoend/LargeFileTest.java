@@ -28,8 +28,8 @@ class LargeFileTest {
         makeLarge(file);
         Path into = Files.createDirectory(folder.resolve("into"));
         try (Network network = Network.start(folder)) {
-            Running anna = network.peer("anna");
-            Running ben = network.peer("ben");
+            Running anna = network.peerProcess("anna");
+            Running ben = network.peerProcess("ben");
             network.home("anna").within(600).run("offer", file.toString()).expect(0);
 
             JsonNode result = JsonLines.result(network.home("ben")

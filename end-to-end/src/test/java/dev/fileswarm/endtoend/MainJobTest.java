@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,7 +16,6 @@ import tools.jackson.databind.JsonNode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedTracker.class)
-@Order(1) // among the longest classes, so it starts first
 class MainJobTest {
     private static final int MEBIBYTE = 1 << 20;
 
@@ -81,8 +79,9 @@ class MainJobTest {
         network.home("mira").run("register", "mira").expect(0);
         network.home("milo").run("register", "milo").expect(0);
         Path file = network.file("logged.bin", 16 * MEBIBYTE, 12); // few datagrams would tell no loss
-        network.home("mira").run("offer", file.toString()).expect(0);
+        network.home("mira").asProcess().run("offer", file.toString()).expect(0);
         network.home("milo")
+                .asProcess()
                 .run("offer", network.file("other.bin", 10, 13).toString())
                 .expect(0);
 

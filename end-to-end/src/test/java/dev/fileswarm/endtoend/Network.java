@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Peers that know one tracker. Closing the network ends the peers, and the tracker if the network started it. */
@@ -24,9 +22,14 @@ final class Network implements AutoCloseable {
         this.ownsTracker = ownsTracker;
     }
 
-    /** A network with a tracker of its own, for tests that kill the tracker or need an empty one. */
+    /** A network with a tracker of its own, for tests that stop the tracker or need an empty one. */
     static Network start(Path folder) {
-        return new Network(folder, Tracker.start(folder.resolve("tracker-home")), true);
+        return new Network(folder, Tracker.start(Fileswarm.inProcess(folder.resolve("tracker-home"))), true);
+    }
+
+    /** A network whose tracker is a process, for tests that kill it. Each start costs as much as many tests. */
+    static Network startWithTrackerProcess(Path folder) {
+        return new Network(folder, Tracker.start(Fileswarm.at(folder.resolve("tracker-home"))), true);
     }
 
     /** A network at the {@link SharedTracker}. */
@@ -39,28 +42,42 @@ final class Network implements AutoCloseable {
     }
 
     Running tracker() {
-        return tracker.process();
+        return tracker.running();
     }
 
-    /** Starts the tracker again where it was, on the data that it left. */
-    void restartTracker() {
-        tracker.restart();
+    /** Starts a stopped or killed tracker again where it was, on the data that it left. */
+    void startTrackerAgain() {
+        tracker.startAgain();
     }
 
-    /** A home of this name; nothing is registered yet. */
+    /** A home of this name, whose commands run in this JVM; nothing is registered yet. */
     Fileswarm home(String name) {
-        return Fileswarm.at(folder.resolve(name)).with("FILESWARM_TRACKER", tracker.url());
+        return Fileswarm.inProcess(folder.resolve(name)).with("FILESWARM_TRACKER", tracker.url());
     }
 
-    /** A peer that runs and is online. */
+    /** An agent that runs in this JVM and is online. */
     Running peer(String name) {
         return peers(name).getFirst();
     }
 
-    /** Peers that are started at the same time, and online. */
+    /** Agents that are started in this JVM at the same time, and online. */
     List<Running> peers(String... names) {
-        List<Running> peers =
-                Stream.of(names).map(name -> home(name).start("peer", name)).toList();
+        return online(this::home, names);
+    }
+
+    /** An online agent in a process of its own, which a test can kill. */
+    Running peerProcess(String name) {
+        return peerProcesses(name).getFirst();
+    }
+
+    List<Running> peerProcesses(String... names) {
+        return online(name -> home(name).asProcess(), names);
+    }
+
+    private List<Running> online(Function<String, Fileswarm> homes, String... names) {
+        List<Running> peers = Stream.of(names)
+                .map(name -> homes.apply(name).start("peer", name))
+                .toList();
         running.addAll(peers);
         peers.forEach(peer -> peer.await("is online at "));
         return peers;
@@ -79,38 +96,25 @@ final class Network implements AutoCloseable {
         return Files.createDirectories(folder.resolve(name));
     }
 
+    /** Also stops the agents that a test or a command has started in a home. */
     @Override
     public void close() {
         try {
-            List<ProcessHandle> agents = agents();
-            agents.forEach(ProcessHandle::destroy);
             running.forEach(Running::askToStop);
             running.forEach(Running::close);
-            agents.forEach(
-                    agent -> agent.onExit().orTimeout(10, TimeUnit.SECONDS).join());
+            homesWithAgents()
+                    .forEach(home -> Fileswarm.inProcess(home).run("stop").expect(0));
         } finally {
             if (ownsTracker) tracker.close();
         }
     }
 
-    /** The running agents of all homes, including those that a command started in the background. */
-    private List<ProcessHandle> agents() {
+    private List<Path> homesWithAgents() {
         try (Stream<Path> homes = Files.list(folder)) {
-            return homes.map(home -> home.resolve("agent.json"))
-                    .filter(Files::exists)
-                    .flatMap(Network::agent)
+            return homes.filter(home -> Files.exists(home.resolve("agent.json")))
                     .toList();
         } catch (IOException e) {
             throw new AssertionError(e);
-        }
-    }
-
-    private static Stream<ProcessHandle> agent(Path file) {
-        try {
-            Matcher pid = Pattern.compile("\"pid\":(\\d+)").matcher(Files.readString(file));
-            return pid.find() ? ProcessHandle.of(Long.parseLong(pid.group(1))).stream() : Stream.empty();
-        } catch (IOException e) {
-            return Stream.empty(); // it has just ended
         }
     }
 }

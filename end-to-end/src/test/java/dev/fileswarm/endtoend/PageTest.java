@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.openqa.selenium.WebElement;
 
 /** Pete does everything on the agent's page, and Paula is at a terminal. One browser goes through every view. */
 @ExtendWith(SharedTracker.class)
+@Order(1) // among the longest classes, so it starts first
 class PageTest {
     private static final String FILM =
             "paula's <b>film 東京物語 – Директорская версия with a very long name (restored).mkv";

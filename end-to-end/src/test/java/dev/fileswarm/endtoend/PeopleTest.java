@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What goes on between people, over real processes. Anna sits at one shell all the time; Ben gives single commands. */
+/** What goes on between people. Anna sits at one shell all the time; Ben gives single commands. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PeopleTest {
@@ -26,9 +26,8 @@ class PeopleTest {
     @BeforeAll
     void startNetwork(@TempDir Path folder) throws IOException {
         network = Network.start(folder);
-        var peers = network.peers("anna", "ben");
-        anna = peers.getFirst();
-        ben = peers.getLast();
+        anna = network.peer("anna");
+        ben = network.peerProcess("ben");
         shell = network.home("anna").start("shell");
     }
 
@@ -53,7 +52,7 @@ class PeopleTest {
                                 .count()
                         == 2);
 
-        ben = network.peer("ben");
+        ben = network.peerProcess("ben");
         ben.await("a message from anna");
         assertThat(home.run("inbox").expect(0).out().lines().map(line -> line.replaceFirst(".*  ", "")))
                 .containsExactly("anna: taken before --the kill", "anna: sent while away");
@@ -144,10 +143,10 @@ class PeopleTest {
 
     @Test
     @Order(4) // leaves no tracker behind
-    void a_private_link_goes_on_when_the_tracker_is_killed_and_breaks_with_a_killed_peer() {
+    void a_private_link_goes_on_when_the_tracker_is_gone_and_breaks_with_a_killed_peer() {
         shell.type("startprivate ben");
         ben.await("anna has opened a private link");
-        network.tracker().kill();
+        network.tracker().stop();
         anna.await("the tracker is gone");
 
         shell.type("private ben the tracker is dead");

@@ -242,7 +242,11 @@ class PredecessorsTest {
 
     @Test
     void p5_ports_and_addresses_that_are_wrong_are_refused_by_name() {
-        assertThat(network.home("x").run("tracker", "--port", "70000").status()).isEqualTo(2);
+        assertThat(network.home("x")
+                        .asProcess()
+                        .run("tracker", "--port", "70000")
+                        .status())
+                .isEqualTo(2);
         assertThat(network.home("x")
                         .run("peer", "x", "--port-range", "1-2")
                         .expect(2)
@@ -265,7 +269,8 @@ class PredecessorsTest {
         fred.run("register", "fred").expect(0);
         Path into = network.folder("at-once");
         // The first waits for somebody who is not there, as long as it takes.
-        try (Running first = fred.start("get", "0".repeat(64) + "-5", "-o", "never", "--into", into.toString())) {
+        try (Running first =
+                fred.asProcess().start("get", "0".repeat(64) + "-5", "-o", "never", "--into", into.toString())) {
             first.await("no source");
 
             fred.run("get", "at-once.bin", "--into", into.toString()).expect(0);
@@ -281,10 +286,10 @@ class PredecessorsTest {
         hugo.run("register", "hugo").expect(0);
         String id = hugo.run("id", file.toString()).expect(0).out().split("\\s+")[0];
         Path into = network.folder("goes-on");
-        Running first = hugo.start("get", "0".repeat(64) + "-5", "-o", "never", "--into", into.toString());
+        Running first = hugo.asProcess().start("get", "0".repeat(64) + "-5", "-o", "never", "--into", into.toString());
         first.await("no source");
         await().atMost(Fileswarm.TIMEOUT).until(() -> !hugo.run("status").out().contains("no agent runs"));
-        try (Running second = hugo.start("get", id, "-o", "goes-on.bin", "--into", into.toString())) {
+        try (Running second = hugo.asProcess().start("get", id, "-o", "goes-on.bin", "--into", into.toString())) {
             second.await("no source");
 
             first.stop();
@@ -309,7 +314,7 @@ class PredecessorsTest {
         Fileswarm ivo = network.home("ivo");
         ivo.run("register", "ivo").expect(0);
         Path into = network.folder("slowly");
-        try (Running get = ivo.start("get", "slowly.bin", "--json", "--into", into.toString())) {
+        try (Running get = ivo.asProcess().start("get", "slowly.bin", "--json", "--into", into.toString())) {
             get.await("\"state\":\"transferring\",\"bytes\":[1-9]");
 
             get.interrupt();
@@ -339,7 +344,7 @@ class PredecessorsTest {
     @Test
     void a_background_download_outlives_a_killed_agent() throws IOException {
         Fileswarm greta = network.home("greta");
-        Running agent = network.peer("greta");
+        Running agent = network.peerProcess("greta");
         Path file = network.file("later.bin", MEBIBYTE, 7);
         Running late = network.peer("late");
         network.home("late").run("offer", file.toString()).expect(0);

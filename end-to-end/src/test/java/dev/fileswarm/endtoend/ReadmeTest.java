@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the sessions that the README and docs/rest-api.md show. */
+/** Runs the sessions that the README and docs/reference/rest-api.md show. */
 @ExtendWith(SharedTracker.class)
 class ReadmeTest {
     private static final Path README = Path.of(System.getProperty("fileswarm.launcher"))
@@ -34,7 +34,7 @@ class ReadmeTest {
     @Test
     void the_curl_session_runs_as_it_stands(Tracker tracker) throws IOException, InterruptedException {
         try (Network network = Network.join(tracker, folder)) {
-            assertThat(run(block(README.resolveSibling("docs/rest-api.md"), "api=http"), network))
+            assertThat(run(block(README.resolveSibling("docs/reference/rest-api.md"), "api=http"), network))
                     .contains("\"status\":\"offered\"")
                     .contains("\"name\":\"abc.txt\"")
                     .contains("\"owner\":\"carol\"")

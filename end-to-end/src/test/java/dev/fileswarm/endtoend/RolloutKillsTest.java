@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A subscriber, the publisher and the tracker are killed in mid-rollout, while a reader checks that {@code current} is whole. */
+@Order(1) // among the longest classes, so it starts first
 class RolloutKillsTest {
     private static final List<String> NAMES = List.of("kim", "kay-1", "kay-2");
     private static final List<String> SUBSCRIBERS = NAMES.subList(1, NAMES.size());
@@ -44,11 +46,11 @@ class RolloutKillsTest {
     }
 
     private void rounds(int count) throws Exception {
-        try (Network network = Network.start(folder)) {
+        try (Network network = Network.startWithTrackerProcess(folder)) {
             for (String name : SUBSCRIBERS) {
                 Files.writeString(network.folder(name).resolve("config.toml"), settings(name, count));
             }
-            List<Running> peers = new ArrayList<>(network.peers(NAMES.toArray(String[]::new)));
+            List<Running> peers = new ArrayList<>(network.peerProcesses(NAMES.toArray(String[]::new)));
             Fileswarm kim = network.home("kim");
             AtomicBoolean isOver = new AtomicBoolean();
             FutureTask<Set<Path>> reader = new FutureTask<>(() -> readUntil(isOver));
@@ -62,7 +64,7 @@ class RolloutKillsTest {
                             .expect(0);
                     LockSupport.parkNanos(
                             Duration.ofMillis(random.nextInt(ROLLOUT_MILLIS)).toNanos());
-                    if (victim == 2) network.restartTracker();
+                    if (victim == 2) restartTracker(network);
                     else restart(network, peers, victim == 1 ? 0 : 1 + random.nextInt(SUBSCRIBERS.size()));
 
                     awaitLive(network, version);
@@ -93,9 +95,14 @@ class RolloutKillsTest {
         return folder.resolve("machines").resolve(name);
     }
 
+    private static void restartTracker(Network network) {
+        network.tracker().kill();
+        network.startTrackerAgain();
+    }
+
     private static void restart(Network network, List<Running> peers, int victim) {
         peers.get(victim).kill();
-        peers.set(victim, network.peer(NAMES.get(victim)));
+        peers.set(victim, network.peerProcess(NAMES.get(victim)));
     }
 
     private void awaitLive(Network network, int version) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One artifact's life on three machines. The steps share their processes, which take longer to start than the steps to run. */
+/** One artifact's life on three machines. */
 @ExtendWith(SharedTracker.class)
 class RolloutTest {
     private static final List<String> NODES = List.of("rho-1", "rho-2", "rho-3");

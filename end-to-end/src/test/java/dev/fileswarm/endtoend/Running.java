@@ -9,10 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A process of ours that runs until it is stopped; its lines can be waited for. */
+/** A command that runs until it is stopped; its lines can be waited for. */
 final class Running implements AutoCloseable {
     private static final long LINE_LIMIT_SECONDS = 120;
-    private static final long STOP_LIMIT_SECONDS = 10;
+    private static final long STOP_LIMIT_SECONDS = 30;
     private static final long COMMAND_LIMIT_SECONDS = 120;
 
     private final Process process;
@@ -24,7 +24,7 @@ final class Running implements AutoCloseable {
     Running(Process process, String name) {
         this.process = process;
         this.name = name;
-        this.collector = Thread.ofVirtual().name("output of " + name).start(this::collect);
+        this.collector = Thread.ofPlatform().daemon().name("output of " + name).start(this::collect);
     }
 
     /** Waits for a line that the pattern finds something in. */

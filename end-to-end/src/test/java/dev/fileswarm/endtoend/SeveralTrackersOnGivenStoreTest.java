@@ -73,7 +73,7 @@ class SeveralTrackersOnGivenStoreTest {
     }
 
     private Fileswarm knowing(String name, String... trackers) {
-        return Fileswarm.at(folder.resolve(name)).with("FILESWARM_TRACKER", String.join(",", trackers));
+        return Fileswarm.inProcess(folder.resolve(name)).with("FILESWARM_TRACKER", String.join(",", trackers));
     }
 
     private void peer(Fileswarm home, String name) {

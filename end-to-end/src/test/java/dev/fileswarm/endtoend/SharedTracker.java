@@ -30,7 +30,8 @@ final class SharedTracker implements ParameterResolver {
 
     private static Tracker start() {
         try {
-            return Tracker.start(Files.createTempDirectory(Path.of("target").toAbsolutePath(), "shared-tracker"));
+            return Tracker.start(Fileswarm.inProcess(
+                    Files.createTempDirectory(Path.of("target").toAbsolutePath(), "shared-tracker")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -148,11 +148,11 @@ class ShellTest {
     @Test
     @Order(6)
     void the_shell_says_when_the_tracker_goes_and_when_it_is_back() {
-        network.tracker().kill();
+        network.tracker().stop();
         terminals.await("anna", "trying again");
         terminals.await("anna", "the tracker is unreachable");
 
-        network.restartTracker();
+        network.startTrackerAgain();
         terminals.await("anna", "reconnected to the tracker");
         terminals.await("anna", "^anna>\\z");
     }

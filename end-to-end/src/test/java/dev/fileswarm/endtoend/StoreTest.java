@@ -13,12 +13,12 @@ class StoreTest {
 
     @Test
     void the_store_that_one_tracker_left_serves_several() {
-        Fileswarm host = Fileswarm.at(folder.resolve("host"));
-        Fileswarm anna = Fileswarm.at(folder.resolve("anna"));
+        Fileswarm host = Fileswarm.inProcess(folder.resolve("host"));
+        Fileswarm anna = Fileswarm.inProcess(folder.resolve("anna"));
         try (Running tracker = tracker(host)) {
             anna.run("register", "anna", "--tracker", url(tracker)).expect(0);
         }
-        try (Running store = host.start("store", "--port", "0")) {
+        try (Running store = host.asProcess().start("store", "--port", "0")) {
             String uri = store.await("store listening on (mongodb://\\S+)").group(1);
             try (Running one = tracker(host, "--mongodb", uri);
                     Running other = tracker(

@@ -1,25 +1,27 @@
 package dev.fileswarm.endtoend;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A tracker process on the embedded store, or on the store that the environment names. */
+/** A tracker on the embedded store, or on the store that the environment names. */
 final class Tracker implements AutoCloseable {
-    private final Path home;
-    private final Optional<GivenStore> store = GivenStore.fresh();
+    /** All agents of the tests come from one address. */
+    private static final String LIMITS =
+            "--limits=requests-per-address=100000,sign-ins-per-address=100000,connections-per-address=100000";
 
-    private Running process;
+    private final Fileswarm host;
+    private final Optional<GivenStore> store = GivenStore.fresh();
+    private Running running;
     private String url;
 
-    private Tracker(Path home) {
-        this.home = home;
+    private Tracker(Fileswarm host) {
+        this.host = host;
     }
 
     /** Starts a tracker on a free port and waits until it listens. */
-    static Tracker start(Path home) {
-        Tracker tracker = new Tracker(home);
+    static Tracker start(Fileswarm host) {
+        Tracker tracker = new Tracker(host);
         try {
             tracker.launch("0");
             return tracker;
@@ -30,29 +32,28 @@ final class Tracker implements AutoCloseable {
     }
 
     private void launch(String port) {
-        List<String> command = new ArrayList<>(List.of("tracker", "--port", port, "--management-port", "0"));
+        List<String> command = new ArrayList<>(List.of("tracker", "--port", port, "--management-port", "0", LIMITS));
         store.ifPresent(given -> command.addAll(List.of("--mongodb", given.uri())));
-        process = Fileswarm.at(home).start(command.toArray(String[]::new));
-        url = process.await("tracker listening on (http\\S+)").group(1);
+        running = host.start(command.toArray(String[]::new));
+        url = running.await("tracker listening on (http\\S+)").group(1);
     }
 
     String url() {
         return url;
     }
 
-    Running process() {
-        return process;
+    Running running() {
+        return running;
     }
 
-    /** Kills the tracker and starts it again on the same port and data. */
-    void restart() {
-        process.kill();
+    /** Starts the tracker again on the same port and data, after it was stopped or killed. */
+    void startAgain() {
         launch(url.substring(url.lastIndexOf(':') + 1));
     }
 
     @Override
     public void close() {
-        process.kill(); // its data is discarded, so an orderly shutdown would only cost time
+        running.stop();
         store.ifPresent(GivenStore::close);
     }
 }

@@ -20,6 +20,7 @@ import org.openqa.selenium.Keys;
 
 /** The tracker's page in Chromium. The tests share one browser, one tracker and one agent, and each adds its own data. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(1) // among the longest classes, so it starts first
 class TrackerPageTest {
     private static final String ROW = ".table-row";
 
@@ -249,7 +250,7 @@ class TrackerPageTest {
     void the_page_says_when_the_tracker_is_gone_and_keeps_what_it_showed() throws IOException {
         open("members?q=ann");
         browser.await(ROW, "ann");
-        network.tracker().kill();
+        network.tracker().stop();
         browser.await("[role=alert]", "The tracker is not responding");
         browser.await(ROW, "ann");
         browser.assertPresentable("disconnected");

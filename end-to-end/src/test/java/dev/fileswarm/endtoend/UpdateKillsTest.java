@@ -50,7 +50,7 @@ class UpdateKillsTest {
             for (int round = 0; round < count; round++) {
                 int next = (round + 1) % 2;
                 String[] get = {"get", publisher + "/app:v" + (next + 1), "-o", target.toString()};
-                Running update = receiver.start(get);
+                Running update = receiver.asProcess().start(get);
                 if (round % 2 == 0) awaitFirstFile(update, versions.get(next), target);
                 else update.endsWithin(random.nextInt(3_000));
                 update.kill();

@@ -25,6 +25,7 @@ class VectorHashingTest {
         assumeTrue(Files.exists(processors) && Files.readString(processors).contains(" avx2"), "needs AVX2");
         try (Network network = Network.join(tracker, folder);
                 Running vito = network.home("vito")
+                        .asProcess()
                         .with("FILESWARM_JAVA_OPTS", WITHOUT_SHA)
                         .start("peer", "vito")) {
             Path first = network.file("first.bin", WORTH_VECTORS_BYTES, 1);

@@ -14,7 +14,7 @@ class WriterRolloutTest {
     Path folder;
 
     @Test
-    void a_writers_rollout_outlasts_a_killed_tracker_halts_and_is_rolled_back_by_the_owner() throws IOException {
+    void a_writers_rollout_outlasts_a_tracker_outage_halts_and_is_rolled_back_by_the_owner() throws IOException {
         try (Network network = Network.start(folder)) {
             network.peers("ci", "web");
             Fileswarm anna = network.home("anna");
@@ -28,9 +28,9 @@ class WriterRolloutTest {
             Files.writeString(source.resolve("page"), "good");
             try (Running push = ci.start("push", source.toString(), "anna/site", "--wait", "--wait-copies", "1")) {
                 push.await("fileswarm subscribe anna/site --into DIR");
-                network.tracker().kill();
+                network.tracker().stop();
                 push.await("not answering");
-                network.restartTracker();
+                network.startTrackerAgain();
                 network.home("web")
                         .run("subscribe", "anna/site", "--into", site.toString(), "--on-update", "grep -q good " + page)
                         .expect(0);
