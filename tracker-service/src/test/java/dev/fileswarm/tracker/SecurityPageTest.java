@@ -15,11 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/security.md names the tests that show what it says: they are there. */
+/** The claims of the security model have tests, and those tests exist. */
 class SecurityPageTest {
     private static final Path ROOT = Path.of("..");
-    private static final Path PAGE = ROOT.resolve("docs/reference/security.md");
+    private static final Path PAGE = ROOT.resolve("docs/internals/security-tests.md");
     private static final Pattern NAMED = Pattern.compile("`([A-Z]\\w*Test)\\.(\\w+)`");
+    private static final Pattern CLAIMS = Pattern.compile("\\| Cannot \\|.*\n.*\n((?:\\|.*\n)+)");
     private static final Pattern METHOD = Pattern.compile("^ {4}(?:public )?void (\\w+)\\(", Pattern.MULTILINE);
 
     @Test
@@ -34,6 +35,16 @@ class SecurityPageTest {
     }
 
     @Test
+    void every_claim_of_the_model_has_its_tests() throws IOException {
+        List<String> claims = CLAIMS.matcher(Files.readString(ROOT.resolve("docs/reference/security.md")))
+                .results()
+                .flatMap(table -> table.group(1).lines())
+                .map(row -> row.substring(0, row.indexOf(" | ")) + " | `")
+                .toList();
+        assertThat(Files.readString(PAGE)).contains(claims);
+    }
+
+    @Test
     void every_finding_of_the_audit_has_its_line() throws IOException {
         List<String> lines = Files.readAllLines(PAGE);
         for (int finding = 1; finding <= 19; finding++)
@@ -43,7 +54,7 @@ class SecurityPageTest {
 
     @Test
     void every_limit_has_its_line() throws IOException {
-        String page = Files.readString(PAGE);
+        String page = Files.readString(ROOT.resolve("docs/reference/operations.md"));
         assertThat(Limits.names()).allMatch(name -> page.contains("`" + name + "`"));
     }
 

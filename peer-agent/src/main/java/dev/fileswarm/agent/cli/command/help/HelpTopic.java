@@ -19,7 +19,7 @@ enum HelpTopic {
     TRANSFERS("Download, pause, limit and verify", "get downloads why pause resume cancel limit verify id"),
     FILES("Offer and find single files", "offer seed shares withdraw setdir list search search-file search-chunk"),
     WEB("Use Fileswarm from a browser or over HTTP", "page gateway link"),
-    CHAT("Find, message and block other members", "who message broadcast inbox private block unblock blocks"),
+    CHAT("Find, message and block other machines", "who message broadcast inbox private block unblock blocks"),
     AGENT("Manage this machine's agent and identity", "status peer stop update fingerprint paths logout deregister"),
     /** Takes every command that no other topic lists. */
     TOOLS("The shell, completion and other tools", "");
