@@ -7159,6 +7159,158 @@ paths:
       summary: Get a tag's rollout
       tags:
       - rollouts
+  /api/v1/rollouts/{owner}/{name}/{tag}/moves:
+    get:
+      description: "Newest first, in one page: the last 20 moves, and some older good\
+        \ ones. A rollback goes to the newest earlier move that is good."
+      operationId: listTagMoves
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - example: latest
+        in: path
+        name: tag
+        required: true
+        schema:
+          type: string
+          not:
+            type: string
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageMove"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                tag-not-found:
+                  $ref: "#/components/examples/tag-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`artifact-not-found`: Artifact not found. `tag-not-found`:\
+            \ Tag not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: List a tag's recent moves
+      tags:
+      - rollouts
   /api/v1/rollouts/{owner}/{name}/{tag}/retry:
     post:
       description: "For the owner, writers and operators. Starts the next attempt:\
@@ -9378,6 +9530,51 @@ components:
       required:
       - text
       - to
+    Move:
+      type: object
+      description: "A signed move of a tag, and how its rollout ended."
+      properties:
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: Optional signed fields.
+        counter:
+          type: integer
+          format: int64
+        outcome:
+          type: string
+          description: "`good` if it was released and, if it had subscribers, became\
+            \ live on more of them than it failed on; else `failed` if it halted or\
+            \ failed on any."
+          enum:
+          - good
+          - failed
+          - unfinished
+        removed:
+          type: boolean
+          description: Whether the version has been removed since.
+        signature:
+          type: string
+        signer:
+          type: string
+          description: The owner or writer that signed the move.
+          example: ann
+        startedAt:
+          type: string
+          format: date-time
+        version:
+          type: integer
+          format: int64
+          description: The version's number.
+      required:
+      - attributes
+      - counter
+      - outcome
+      - removed
+      - signature
+      - signer
+      - version
     MoveTagRequest:
       type: object
       additionalProperties: false
@@ -9652,6 +9849,22 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Message"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
+    PageMove:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Move"
         next:
           type:
           - string
@@ -10178,7 +10391,8 @@ components:
         previous:
           type: integer
           format: int64
-          description: The version that the tag effectively had before.
+          description: "The last good version, as the move signs it. A halt falls\
+            \ back to it."
         size:
           type: integer
           format: int64

@@ -49,6 +49,7 @@ public final class Artifacts {
     private final OwnerKeys keys;
     private final WriterLists writers;
     private final WriterEditor writerEditor;
+    private final GoodVersions goodVersions;
     private final Publisher publisher;
     private final Remover remover;
     private final Resolver resolver;
@@ -74,7 +75,8 @@ public final class Artifacts {
         Supplier<Verifier> verifiers = () -> new Verifier(signatures, keys, history, writers);
         this.writerEditor = new WriterEditor(client, self, signer, signatures, writers, clock);
         this.remover = new Remover(client, self, ownKey, history);
-        this.publisher = new Publisher(client, phases, signer, signatures, verifiers, history, clock);
+        this.goodVersions = new GoodVersions(tracker, verifiers);
+        this.publisher = new Publisher(client, phases, goodVersions, signer, signatures, verifiers, history, clock);
         this.resolver = new Resolver(client, phases, verifiers, keys, history);
     }
 
@@ -121,13 +123,13 @@ public final class Artifacts {
         return move(withOwner(reference), new Publisher.Move(tag, strategy));
     }
 
-    /** Moves a tag to the previous version that its last move names. */
+    /** Moves a tag back to its last good version. */
     public synchronized TagChange rollBack(Reference artifact, Reference.Tag tag, Strategy strategy)
             throws AgentException, IOException {
         Reference reference = withOwner(artifact).withSelector(tag);
-        SignedTag last = explaining(reference, () -> resolver.move(ownerOf(reference), reference.name(), tag));
-        Reference.Version previous = last.previous().orElseThrow(() -> noPrevious(reference, last));
-        return move(reference.withSelector(previous), Publisher.Move.back(tag, strategy));
+        Reference.Version target = explaining(
+                reference, () -> goodVersions.rollbackTarget(resolver.move(ownerOf(reference), reference.name(), tag)));
+        return move(reference.withSelector(target), Publisher.Move.back(tag, strategy));
     }
 
     /** Removes a tag from one of this peer's artifacts, and returns the version that it pointed to. */
@@ -192,6 +194,12 @@ public final class Artifacts {
             if (!e.isPassing()) throw explain(e, reference);
             return resolver.cached(reference).orElseThrow(() -> explain(e, reference));
         }
+    }
+
+    /** The last verified answer for each version number and tag of an artifact. Does not ask the tracker. */
+    public Map<Reference.Selector, ArtifactVersion> lastVerified(PeerName owner, ArtifactName name)
+            throws AgentException, IOException {
+        return resolver.allCached(owner, name);
     }
 
     /**
@@ -277,16 +285,6 @@ public final class Artifacts {
                 "not-allowed",
                 "only " + owner + " can " + action + " " + owner + "/" + reference.name() + ", and you are " + self,
                 "ask " + owner + " to make the change");
-    }
-
-    private static AgentException noPrevious(Reference tag, SignedTag last) {
-        String artifact = ShellWord.of(tag.withSelector(Reference.Tag.LATEST));
-        return new AgentException(
-                AgentException.Kind.FAILED,
-                "no-previous-version",
-                tag + " is v" + last.version().number() + " and has no previous version to go back to",
-                "name a version: fileswarm rollout start " + artifact + ":VERSION"
-                        + (tag.selector().equals(Reference.Tag.LATEST) ? "" : " --tag " + last.name()));
     }
 
     private <T> T explaining(Reference reference, Operation<T> operation) throws AgentException, IOException {

@@ -40,6 +40,7 @@ final class Publisher {
 
     private final ArtifactClient tracker;
     private final Phases phases;
+    private final GoodVersions goodVersions;
     private final Signer signer;
     private final Signatures signatures;
     private final Supplier<Verifier> verifiers;
@@ -61,22 +62,21 @@ final class Publisher {
      * A wanted move.
      *
      * @param strategy null to leave a rollout of the same version as it is, and to use no strategy for another version
-     * @param recordsPrevious whether a rollback, or a halt, may lead back to the version that the tag leaves
      */
-    record Move(Reference.Tag tag, @Nullable Strategy strategy, boolean recordsPrevious) {
+    record Move(Reference.Tag tag, @Nullable Strategy strategy, boolean isRollback) {
         Move(Reference.Tag tag, @Nullable Strategy strategy) {
-            this(tag, strategy, /* recordsPrevious= */ true);
+            this(tag, strategy, /* isRollback= */ false);
         }
 
-        /** A repeated rollback must not return to the abandoned version. One with a strategy needs it in case of a halt. */
         static Move back(Reference.Tag tag, Strategy strategy) {
-            return new Move(tag, strategy, !strategy.equals(Strategy.NONE));
+            return new Move(tag, strategy, /* isRollback= */ true);
         }
     }
 
     Publisher(
             ArtifactClient tracker,
             Phases phases,
+            GoodVersions goodVersions,
             Signer signer,
             Signatures signatures,
             Supplier<Verifier> verifiers,
@@ -84,6 +84,7 @@ final class Publisher {
             Clock clock) {
         this.tracker = tracker;
         this.phases = phases;
+        this.goodVersions = goodVersions;
         this.signer = signer;
         this.signatures = signatures;
         this.verifiers = verifiers;
@@ -194,20 +195,22 @@ final class Publisher {
             return history.find(artifact.owner(), artifact.ownerKey(), artifact.name(), wanted.tag());
         }
 
-        /** The version that subscribers were last told to run. A rollout that was never released does not count. */
-        private Optional<Reference.Version> lastReleased() throws IOException {
-            if (current.isEmpty() || isOutdated(current.get())) return Optional.empty();
-            SignedTag last = current.get();
-            if (phases.of(last) != Phase.RELEASED) return last.previous();
-            return Optional.of(new Reference.Version(last.version().number()));
+        private Map<String, String> attributesOfMoveTo(SignedVersion version) throws IOException {
+            Strategy strategy = Objects.requireNonNullElse(wanted.strategy(), Strategy.NONE);
+            Map<String, String> attributes = new HashMap<>(strategy.attributes());
+            // Agents of earlier releases roll back to `previous`, so a rollback signs it only where a halt needs it.
+            if (wanted.isRollback() && strategy.equals(Strategy.NONE)) return attributes;
+            if (wanted.isRollback()) attributes.put(SignedTag.ROLLBACK, "true");
+            if (current.isEmpty() || isOutdated(current.get())) return attributes;
+            goodVersions
+                    .previousAfter(current.get())
+                    .filter(previous -> previous.number() != version.number())
+                    .ifPresent(previous -> attributes.put(SignedTag.PREVIOUS, Long.toString(previous.number())));
+            return attributes;
         }
 
         private SignedTag signMove(SignedVersion version) throws IOException {
-            Map<String, String> attributes = new HashMap<>(
-                    Objects.requireNonNullElse(wanted.strategy(), Strategy.NONE).attributes());
-            lastReleased()
-                    .filter(previous -> wanted.recordsPrevious() && previous.number() != version.number())
-                    .ifPresent(previous -> attributes.put(SignedTag.PREVIOUS, Long.toString(previous.number())));
+            Map<String, String> attributes = attributesOfMoveTo(version);
             long known = known().map(VersionHistory.Entry::counter).orElse(0L);
             long minimum = Math.max(
                     Math.max(sequence.lastCounter(), known) + 1, clock.now().toEpochMilli());

@@ -19,7 +19,9 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -111,6 +113,17 @@ final class Resolver {
         return known(owner, name, new Reference.Version(number))
                 .filter(known -> !known.removed())
                 .map(known -> new ResolvedVersion(known.version(), true, entry.halted() ? pointedTo : null));
+    }
+
+    /** What {@link #cached} answers for each version number and tag of an artifact. */
+    Map<Reference.Selector, ArtifactVersion> allCached(PeerName owner, ArtifactName name)
+            throws AgentException, IOException {
+        Map<Reference.Selector, ArtifactVersion> answers = new HashMap<>();
+        for (Reference.Selector selector : keys.pinned(owner)
+                .map(key -> history.selectors(owner, key, name))
+                .orElse(List.of()))
+            cached(new Reference(owner, name, selector)).ifPresent(answer -> answers.put(selector, answer.version()));
+        return answers;
     }
 
     /** The artifact's verified tags. Leaves out those that {@link #resolve} would refuse as replayed, or for their writer. */

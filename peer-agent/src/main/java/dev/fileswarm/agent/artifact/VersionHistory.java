@@ -72,6 +72,14 @@ final class VersionHistory {
                 .toList();
     }
 
+    /** The version numbers and tags of an artifact that have an entry. */
+    List<Reference.Selector> selectors(PeerName owner, PeerKey key, ArtifactName name) {
+        String prefix = prefix(owner, key, name);
+        return catalogue.values(prefix).keySet().stream()
+                .map(path -> Reference.parseSelector(path.substring(prefix.length())))
+                .toList();
+    }
+
     synchronized void record(SignedVersion version) {
         String path = path(version, new Reference.Version(version.number()));
         if (read(path).filter(known -> !known.removed()).isEmpty()) catalogue.value(path, entry(version, 0));

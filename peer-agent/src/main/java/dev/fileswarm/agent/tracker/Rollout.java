@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The last move of a tag and how far its subscribers are, as the tracker reports it. Nothing in it is signed.
  *
  * @param counter the move's counter, which identifies the rollout
- * @param previous the version that a rollback moves the tag to; null for none
+ * @param previous the last good version, as the move signs it; null for none
  * @param phase {@code staging}, {@code canary}, {@code released} or {@code halted}
  * @param attempt the number of retries
  * @param completeCopies online peers that hold the whole version
@@ -64,6 +64,11 @@ public record Rollout(
 
     public boolean failed() {
         return status.equals("failed");
+    }
+
+    /** Whether the move is good so far, as {@link TagHistory} defines that. */
+    boolean good() {
+        return released() && (subscribers == 0 || counts.live() > counts.failed());
     }
 
     /** The tag, with its artifact and owner. */

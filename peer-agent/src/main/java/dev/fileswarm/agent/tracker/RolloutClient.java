@@ -14,6 +14,7 @@ import tools.jackson.databind.JavaType;
 public final class RolloutClient {
     private static final JavaType ROLLOUT = Json.type(Rollout.class);
     private static final JavaType ROLLOUTS = Json.type(Page.class, Rollout.class);
+    private static final JavaType MOVES = Json.type(Page.class, TagHistory.Move.class);
     private static final JavaType SUBSCRIBERS = Json.type(Page.class, Subscriber.class);
 
     private final TrackerClient tracker;
@@ -40,6 +41,21 @@ public final class RolloutClient {
                         .with("after", after)
                         .with("limit", Page.MAX_LIMIT),
                 SUBSCRIBERS));
+    }
+
+    /** The tag's recent moves. A tracker that keeps none yields the current move, with the outcome that its rollout shows. */
+    public TagHistory history(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
+        try {
+            Page<TagHistory.Move> moves = tracker.get(new Query(path(owner, name, tag) + "/moves"), MOVES);
+            if (!moves.items().isEmpty()) return new TagHistory(moves.items());
+        } catch (TrackerProblemException e) {
+            if (!e.is(ProblemCode.NOT_FOUND)) throw e;
+        }
+        SignedTag move = tracker.artifacts().tag(owner, name, tag);
+        Rollout rollout = rollout(owner, name, tag);
+        String outcome = rollout.counter() == move.counter() && rollout.good() ? TagHistory.Move.GOOD : "unfinished";
+        return new TagHistory(List.of(new TagHistory.Move(
+                move.counter(), move.version().number(), move.attributes(), move.signature(), outcome, false)));
     }
 
     /** Makes failed subscribers try again, and resumes a halted rollout. */

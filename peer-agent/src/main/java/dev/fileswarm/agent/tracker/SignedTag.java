@@ -14,8 +14,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record SignedTag(
         String name, long counter, Map<String, String> attributes, String signature, SignedVersion version) {
-    /** The attribute with the version that the tag had before this move. */
+    /** The attribute with the tag's last good version before this move. */
     public static final String PREVIOUS = "previous";
+
+    /** The attribute that marks a rollback with a strategy. Its {@code previous} is only for a halt. */
+    public static final String ROLLBACK = "rollback";
 
     public SignedTag {
         Required.field("name", name);
@@ -25,8 +28,12 @@ public record SignedTag(
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
     }
 
-    /** The version that a rollback moves to, and that is used instead of this move's while its rollout is halted. */
+    /** The version that is used instead of this move's while its rollout is halted. */
     public Optional<Reference.Version> previous() {
+        return previousIn(attributes);
+    }
+
+    static Optional<Reference.Version> previousIn(Map<String, String> attributes) {
         return Optional.ofNullable(attributes.get(PREVIOUS))
                 .filter(number -> number.matches("[1-9][0-9]{0,14}"))
                 .map(number -> new Reference.Version(Long.parseLong(number)));

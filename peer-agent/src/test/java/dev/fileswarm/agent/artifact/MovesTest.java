@@ -43,7 +43,7 @@ class MovesTest {
     }
 
     @Test
-    void everyMoveSignsItsStrategyAndTheLastReleasedVersion() throws Exception {
+    void everyMoveSignsItsStrategyAndTheLastGoodVersion() throws Exception {
         assertThat(signed()).isEmpty();
 
         push(2, new Strategy("2", true));
@@ -73,6 +73,72 @@ class MovesTest {
     @Test
     void aSecondRollbackDoesNotReturnToTheAbandonedVersion() throws Exception {
         push(2, Strategy.NONE);
+
+        assertThat(rollBack()).isOne();
+        assertFails(Kind.FAILED, "no-previous-version", this::rollBack);
+    }
+
+    @Test
+    void aRollbackSkipsVersionsThatFailedOrWereSuperseded() throws Exception {
+        pushWithOutcome(2, "failed");
+        pushWithOutcome(3, "unfinished");
+        push(4, Strategy.NONE);
+        assertThat(signed()).isEqualTo(Map.of("previous", "1"));
+
+        assertThat(rollBack()).isOne();
+    }
+
+    @Test
+    void aRollbackFollowsTheHistoryRatherThanWhatTheMoveHasSigned() throws Exception {
+        long second = push(2, Strategy.NONE).counter();
+        push(3, Strategy.NONE);
+        assertThat(signed()).isEqualTo(Map.of("previous", "2"));
+
+        tracker.rollouts.outcome(second, "failed");
+
+        assertThat(rollBack()).isOne();
+    }
+
+    @Test
+    void aRollbackSkipsARemovedVersionAndOneThatWasRolledBack() throws Exception {
+        push(2, Strategy.NONE);
+        rollBack();
+        push(3, Strategy.NONE);
+        push(4, Strategy.NONE);
+        anna.remove(Reference.parse("model:v3"), false);
+
+        assertThat(rollBack()).isOne();
+    }
+
+    @Test
+    void aRollbackWithAStrategyCanHaltAndIsNotUndoneByRepeatingIt() throws Exception {
+        push(2, Strategy.NONE);
+
+        anna.rollBack(MODEL, LATEST, CANARY);
+
+        assertThat(signed()).isEqualTo(Map.of("canary", "10%", "previous", "2", "rollback", "true"));
+        assertThat(assertFails(Kind.FAILED, "no-previous-version", this::rollBack))
+                .hasMessage("anna/model is already back at v1");
+    }
+
+    @Test
+    void theTrackerCannotChooseAVersionThatTheTagNeverHad() throws Exception {
+        push(2, Strategy.NONE);
+        tracker.artifacts.tamperWithTag("anna", "model", "signature", "A".repeat(86));
+        push(3, Strategy.NONE);
+
+        assertThat(rollBack()).isOne();
+    }
+
+    @Test
+    void withoutAHistoryAtTheTrackerEachMoveHandsTheLastGoodVersionOn() throws Exception {
+        tracker.rollouts.keepNoHistory();
+        tracker.rollouts.play(Step.of("released", "a live", "b live", "c failed"));
+        push(2, Strategy.NONE);
+        tracker.rollouts.play(Step.of("released", "a live", "b failed", "c offline"));
+        push(3, Strategy.NONE);
+        tracker.rollouts.play(Step.of("released", "a downloading"));
+        push(4, Strategy.NONE);
 
         assertThat(rollBack()).isOne();
         assertFails(Kind.FAILED, "no-previous-version", this::rollBack);
@@ -146,9 +212,9 @@ class MovesTest {
 
     @Test
     void aMoveWithoutAStrategyNeedsNoPhase() throws Exception {
-        tracker.rollouts.play(Step.OUTAGE);
-
         push(2, Strategy.NONE);
+
+        tracker.rollouts.play(Step.OUTAGE);
 
         assertResolves(anna, 2, null);
         assertThat(tracker.rollouts.isPlayed()).isFalse();
@@ -156,6 +222,10 @@ class MovesTest {
 
     private PublishedVersion push(int seed, Strategy strategy) throws AgentException, IOException {
         return ArtifactAgents.push(anna, "model", seed, strategy);
+    }
+
+    private void pushWithOutcome(int seed, String outcome) throws AgentException, IOException {
+        tracker.rollouts.outcome(push(seed, Strategy.NONE).counter(), outcome);
     }
 
     private long rollBack() throws AgentException, IOException {

@@ -81,6 +81,22 @@ public final class FakeArtifacts {
         return Json.read(Json.write(view(artifact, existingTag(artifact, tag))), Json.type(SignedTag.class));
     }
 
+    /** The moves of a tag since it was last removed, newest first, without their outcomes. */
+    synchronized List<Map<String, Object>> moves(String owner, String name, String tag) {
+        Artifact artifact = existing(owner, name);
+        existingTag(artifact, tag);
+        return artifact.moves.reversed().stream()
+                .filter(move -> move.tag().equals(tag))
+                .takeWhile(move -> move.number() > 0)
+                .map(move -> {
+                    Map<String, Object> view = new LinkedHashMap<>(move.fields());
+                    view.put("version", move.number());
+                    view.put("removed", !artifact.versions.containsKey(move.number()));
+                    return view;
+                })
+                .toList();
+    }
+
     /** A copy of the stored list of writers. */
     public synchronized Map<String, Object> writers(String owner, String name) {
         if (peers.apply(owner) == null) throw new FakeTracker.Refusal(404, "unknown-peer");

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.model.Strategy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -17,6 +18,10 @@ public final class ScriptedRollouts {
     private final Deque<Step> script = new ArrayDeque<>();
     private Step step = Step.of("released");
     private int attempt;
+    private boolean keepsHistory = true;
+
+    /** By the counter of the move. */
+    private final Map<Long, String> outcomes = new HashMap<>();
 
     /**
      * One state of a rollout.
@@ -47,7 +52,18 @@ public final class ScriptedRollouts {
         return script.isEmpty();
     }
 
+    /** Answers like a tracker of a release without the history of moves. */
+    public synchronized void keepNoHistory() {
+        keepsHistory = false;
+    }
+
+    /** Sets the outcome of a move. Otherwise a move is good, unless it has a strategy and the script has not released it. */
+    public synchronized void outcome(long counter, String outcome) {
+        outcomes.put(counter, outcome);
+    }
+
     synchronized Object get(HttpUrl url, List<String> path) {
+        if (path.getLast().equals("moves")) return FakeTracker.page(url, List.copyOf(moves(path)));
         if (path.getLast().equals("subscribers")) return FakeTracker.page(url, List.copyOf(subscribers()));
         if (!script.isEmpty()) step = script.removeFirst();
         if (step.equals(Step.OUTAGE)) throw new FakeTracker.Refusal(503, "store-unavailable");
@@ -57,6 +73,19 @@ public final class ScriptedRollouts {
     synchronized Object retry(List<String> path) {
         attempt++;
         return rollout(path);
+    }
+
+    private List<Map<String, Object>> moves(List<String> path) {
+        if (!keepsHistory) throw new FakeTracker.Refusal(404, "not-found");
+        SignedTag current = artifacts.lastMove(path.get(1), path.get(2), path.get(3));
+        if (Strategy.presentIn(current.attributes())) {
+            Step next = script.isEmpty() ? step : script.getFirst();
+            outcomes.put(current.counter(), next.phase().equals("released") ? "good" : "unfinished");
+        }
+        List<Map<String, Object>> moves = artifacts.moves(path.get(1), path.get(2), path.get(3));
+        moves.forEach(move ->
+                move.put("outcome", outcomes.getOrDefault(((Number) move.get("counter")).longValue(), "good")));
+        return moves;
     }
 
     private Map<String, Object> rollout(List<String> path) {
@@ -73,6 +102,7 @@ public final class ScriptedRollouts {
         rollout.putAll(
                 Map.of("counter", move.counter(), "version", move.version().number(), "attempt", attempt));
         rollout.putAll(Map.of("phase", step.phase(), "subscribers", subscribers.size(), "counts", counts));
+        rollout.put("completeCopies", move.version().completeCopies());
         move.previous().ifPresent(previous -> rollout.put("previous", previous.number()));
         rollout.put("status", counts.get("failed") > 0 ? "failed" : isComplete ? "complete" : "running");
         return rollout;

@@ -108,12 +108,18 @@ class ArtifactStore implements StoreIndexes {
 
     /** Stores a new state. Returns false if the artifact has changed since it was read. */
     boolean replace(ArtifactDocument read, ArtifactDocument changed) {
-        if (!compareAndSet(read, changed)) return false;
-        Stream.concat(read.tags().stream(), changed.tags().stream())
+        List<TagId> affected = Stream.concat(read.tags().stream(), changed.tags().stream())
                 .map(TagMove::name)
                 .distinct()
                 .filter(tag -> !read.tag(tag).equals(changed.tag(tag)))
-                .forEach(tag -> events.publishEvent(new TagChanged(new TagId(read.artifactId(), tag))));
+                .map(tag -> new TagId(read.artifactId(), tag))
+                .toList();
+        affected.stream()
+                .filter(tag -> read.tag(tag.name()).isPresent()
+                        && changed.tag(tag.name()).isPresent())
+                .forEach(tag -> events.publishEvent(new TagMoving(tag)));
+        if (!compareAndSet(read, changed)) return false;
+        affected.forEach(tag -> events.publishEvent(new TagChanged(tag)));
         return true;
     }
 

@@ -37,7 +37,7 @@ public final class CurrentTag {
         return artifact;
     }
 
-    TagMove move() {
+    public TagMove move() {
         return move;
     }
 }

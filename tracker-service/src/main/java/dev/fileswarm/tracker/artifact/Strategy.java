@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param canary {@code N} or {@code P%}: how many subscribers switch first
  * @param together whether every online subscriber stages the version before any switches
- * @param previous the version that the tag effectively had before the move
+ * @param previous the tag's last good version before the move
  */
 public record Strategy(
         @Nullable String canary, boolean together, @Nullable Long previous) {

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
@@ -18,11 +19,13 @@ import org.springframework.stereotype.Service;
 public class TagLookup {
     private final ArtifactStore artifacts;
     private final ArtifactQueries queries;
+    private final VersionStore versions;
     private final Peers peers;
 
-    TagLookup(ArtifactStore artifacts, ArtifactQueries queries, Peers peers) {
+    TagLookup(ArtifactStore artifacts, ArtifactQueries queries, VersionStore versions, Peers peers) {
         this.artifacts = artifacts;
         this.queries = queries;
+        this.versions = versions;
         this.peers = peers;
     }
 
@@ -48,6 +51,24 @@ public class TagLookup {
     /** The tag with its signed version; empty if the version has been removed since. */
     public Optional<TagView> view(CurrentTag tag, Sight sight) {
         return queries.view(tag, sight);
+    }
+
+    /** Those of the version numbers that the tag's artifact still has. */
+    public Set<Long> existingVersions(CurrentTag tag, Collection<Long> numbers) {
+        List<String> keys =
+                numbers.stream().map(tag.id().artifact()::versionKey).toList();
+        return versions.findAll(keys).stream()
+                .filter(tag.artifact()::contains)
+                .map(VersionDocument::number)
+                .collect(Collectors.toSet());
+    }
+
+    /** The earlier move of the tag that was published with a version; empty if the version came with another tag. */
+    public Optional<TagMove> publishedMove(CurrentTag tag, long number) {
+        return versions.find(tag.id().artifact(), number)
+                .filter(tag.artifact()::contains)
+                .map(VersionDocument::tag)
+                .filter(move -> move.name().equals(tag.id().name()) && move.counter() < tag.counter());
     }
 
     /** The problem to answer for a missing tag. It says whether the artifact is missing too. */

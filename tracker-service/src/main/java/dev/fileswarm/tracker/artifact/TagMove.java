@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /** A signed move of a tag to the version {@code number}. */
-record TagMove(String name, long number, long counter, Map<String, String> attributes, String signature) {
+public record TagMove(String name, long number, long counter, Map<String, String> attributes, String signature) {
     static final String LATEST = "latest";
     static final String NAME_PATTERN = "(?!v[0-9]+$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
     static final String NAME_RULE =
             "must have 1 to 64 letters, digits, '.', '_' or '-', start with a letter or digit, and not look like a version (v7)";
 
-    TagMove {
+    public TagMove {
         attributes = Objects.requireNonNullElse(attributes, Map.of());
     }
 

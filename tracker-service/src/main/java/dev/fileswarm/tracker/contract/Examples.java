@@ -29,6 +29,7 @@ final class Examples {
             "setWriters",
             "getRollout",
             "listRolloutSubscribers",
+            "listTagMoves",
             "retryRollout");
     private static final String NAME = "ann";
     private static final String MESSAGE = "1790000000000-00c0ffee00";

@@ -24,24 +24,29 @@ import org.springframework.stereotype.Component;
 class PendingChanges {
     private static final Logger LOG = LoggerFactory.getLogger(PendingChanges.class);
     private static final long FLUSH_EVERY_MILLIS = 200;
+    private static final long RECORD_EVERY_MILLIS = 1_000;
 
     private final Set<PeerName> peers = ConcurrentHashMap.newKeySet();
     private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
     private final Set<TagId> reported = ConcurrentHashMap.newKeySet();
 
+    private final Set<TagId> unrecorded = ConcurrentHashMap.newKeySet();
     private final SubscriptionStore store;
     private final SubscribedTags subscribedTags;
     private final Reconciler reconciler;
+    private final MoveHistory history;
     private final ApplicationEventPublisher events;
 
     PendingChanges(
             SubscriptionStore store,
             SubscribedTags subscribedTags,
             Reconciler reconciler,
+            MoveHistory history,
             ApplicationEventPublisher events) {
         this.store = store;
         this.subscribedTags = subscribedTags;
         this.reconciler = reconciler;
+        this.history = history;
         this.events = events;
     }
 
@@ -58,6 +63,7 @@ class PendingChanges {
     /** Notes tags whose subscribers have reported a new state. The caller reconciles them itself. */
     void statesChanged(Collection<TagId> tags) {
         reported.addAll(tags);
+        unrecorded.addAll(tags);
     }
 
     @Scheduled(fixedDelay = FLUSH_EVERY_MILLIS)
@@ -73,6 +79,16 @@ class PendingChanges {
             LOG.debug("Could not advance rollouts; the next sweep will", e);
         }
         changed.forEach(tag -> events.publishEvent(new RolloutEvent.Progressed(tag)));
+    }
+
+    /** Records outcomes before later reports replace them, as a restart of a subscriber does. */
+    @Scheduled(fixedDelay = RECORD_EVERY_MILLIS)
+    void recordOutcomes() {
+        try {
+            drain(unrecorded).forEach(history::record);
+        } catch (RuntimeException e) {
+            LOG.debug("Could not record the outcomes of rollouts; the next move of each tag will", e);
+        }
     }
 
     private static <T> Set<T> drain(Set<T> pending) {

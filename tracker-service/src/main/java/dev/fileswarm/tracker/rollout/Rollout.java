@@ -4,6 +4,7 @@ import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.peer.Sight;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A rollout as it was read from the store, with every due transition made.
@@ -11,6 +12,14 @@ import java.util.Set;
  * @param subscribers by name
  */
 record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscribers) {
+
+    /** The last report of each subscriber that has sent one, whichever move it is about. */
+    List<Report> reports() {
+        return subscribers.stream()
+                .flatMap(subscriber -> Stream.ofNullable(subscriber.stored()))
+                .map(ReportDocument::report)
+                .toList();
+    }
 
     /** The subscribers as one reader sees them, by name. */
     List<SubscriberView> subscriberViews(Sight sight) {

@@ -39,6 +39,7 @@ class RolloutController {
 
     private final RolloutQueries queries;
     private final Reconciler reconciler;
+    private final MoveHistory history;
     private final TagLookup tags;
     private final WriteAccess access;
     private final Blocks blocks;
@@ -47,12 +48,14 @@ class RolloutController {
     RolloutController(
             RolloutQueries queries,
             Reconciler reconciler,
+            MoveHistory history,
             TagLookup tags,
             WriteAccess access,
             Blocks blocks,
             Limits limits) {
         this.queries = queries;
         this.reconciler = reconciler;
+        this.history = history;
         this.tags = tags;
         this.access = access;
         this.blocks = blocks;
@@ -114,6 +117,17 @@ class RolloutController {
             Caller caller) {
         SubscriberState wanted = state == null ? null : SubscriberState.parse(state);
         return queries.subscribers(TagId.of(owner, name, tag), wanted, after, limit, blocks.sightOf(caller));
+    }
+
+    @Operation(
+            operationId = "listTagMoves",
+            summary = "List a tag's recent moves",
+            description = "Newest first, in one page: the last " + HistoryDocument.RECENT_MOVES
+                    + " moves, and some older good ones. A rollback goes to the newest earlier move that is good.")
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
+    @GetMapping("/{owner}/{name}/{tag}/moves")
+    Page<MoveView> moves(@PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag) {
+        return new Page<>(history.list(TagId.of(owner, name, tag)), null);
     }
 
     @Operation(

@@ -32,6 +32,7 @@ class RolloutSweeper {
     private final Subscriptions subscriptions;
     private final SubscribedTags tags;
     private final Reconciler reconciler;
+    private final MoveHistory history;
     private final Peers peers;
 
     RolloutSweeper(
@@ -41,6 +42,7 @@ class RolloutSweeper {
             Subscriptions subscriptions,
             SubscribedTags tags,
             Reconciler reconciler,
+            MoveHistory history,
             Peers peers) {
         this.rollouts = rollouts;
         this.reports = reports;
@@ -48,6 +50,7 @@ class RolloutSweeper {
         this.subscriptions = subscriptions;
         this.tags = tags;
         this.reconciler = reconciler;
+        this.history = history;
         this.peers = peers;
     }
 
@@ -94,6 +97,7 @@ class RolloutSweeper {
         tags.existing(ids).forEach(tag -> removed.remove(tag.id()));
         for (TagId id : removed) {
             reports.deleteAbout(id);
+            history.delete(id);
             Optional.ofNullable(stored.get(id.key())).ifPresent(rollouts::delete);
         }
     }

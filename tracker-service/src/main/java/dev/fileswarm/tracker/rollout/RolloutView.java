@@ -27,7 +27,7 @@ public record RolloutView(
         @Schema(requiredMode = REQUIRED, description = "The version's number.")
         long version,
 
-        @Schema(description = "The version that the tag effectively had before.") @Nullable
+        @Schema(description = "The last good version, as the move signs it. A halt falls back to it.") @Nullable
         Long previous,
 
         @Schema(description = "How many subscribers switch first: N or P%.", example = "10%") @Nullable

@@ -25,6 +25,7 @@ class Subscriptions {
     private final SubscriptionStore store;
     private final ReportStore reports;
     private final PendingChanges pending;
+    private final MoveHistory history;
     private final Peers peers;
     private final Limits limits;
 
@@ -43,10 +44,17 @@ class Subscriptions {
         }
     }
 
-    Subscriptions(SubscriptionStore store, ReportStore reports, PendingChanges pending, Peers peers, Limits limits) {
+    Subscriptions(
+            SubscriptionStore store,
+            ReportStore reports,
+            PendingChanges pending,
+            MoveHistory history,
+            Peers peers,
+            Limits limits) {
         this.store = store;
         this.reports = reports;
         this.pending = pending;
+        this.history = history;
         this.peers = peers;
         this.limits = limits;
     }
@@ -97,6 +105,13 @@ class Subscriptions {
     private void store(Membership member, SubscriptionsDocument next) {
         SubscriptionsDocument former =
                 store.ofMembers(List.of(member)).getOrDefault(member, SubscriptionsDocument.of(member, List.of()));
+        List<ReportDocument> dropped = reports.ofMember(member.text()).stream()
+                .filter(report -> !next.covers(TagId.parse(report.rollout())))
+                .toList();
+        // A failure still counts against its version after the subscriber has left.
+        dropped.stream()
+                .filter(report -> report.report().state() == SubscriberState.FAILED)
+                .forEach(report -> history.record(TagId.parse(report.rollout())));
         if (!next.equals(former)) {
             store.save(next);
             Set<Subscription> before = Set.copyOf(former.subscriptions());
@@ -106,8 +121,6 @@ class Subscriptions {
                     .toList());
         }
         // Also for an unchanged set, which may repeat a request that was interrupted here.
-        reports.deleteAll(reports.ofMember(member.text()).stream()
-                .filter(report -> !next.covers(TagId.parse(report.rollout())))
-                .toList());
+        reports.deleteAll(dropped);
     }
 }

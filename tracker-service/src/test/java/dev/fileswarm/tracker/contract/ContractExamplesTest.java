@@ -70,6 +70,7 @@ class ContractExamplesTest {
             new Step("listRollouts", "stranger", 200),
             new Step("getRollout", "stranger", 200),
             new Step("listRolloutSubscribers", "stranger", 200),
+            new Step("listTagMoves", "stranger", 200),
             new Step("retryRollout", "ann", 200),
             new Step("removeTag", "ann", 204),
             new Step("removeVersion", "ann", 204),

@@ -12,13 +12,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Moves a tag back to its previous version. */
+/** Moves a tag back to its last good version. */
 @CommandLine.Command(
         name = "rollback",
-        description = "Take the subscribers of a tag back to its previous version",
+        description = "Take the subscribers of a tag back to its last good version",
         footer = {
             "",
-            "The previous version is the one that was last released to all subscribers.",
+            "That is the newest earlier version that was released and became live on more",
+            "subscribers than it failed on. Repeating the command changes nothing.",
             "Machines that have kept it download nothing. To go back further, use rollout start.",
             "",
             "Examples:",
@@ -39,7 +40,7 @@ public final class RollbackCommand extends Command {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Reference reference = ArtifactLookup.parse(name);
         Reference.Tag tag = TagMoves.tagOf(reference);
-        Goal goal = waiting.goal();
+        Goal goal = waiting.goal().needingSource();
         RolloutRequest request = new RolloutRequest(reference.toString(), tag.name(), strategy.strategy());
         TagChange change = agent().trees().rollBack(request);
         TagMoves.follow(invocation(), "rolling back to", change, tag, goal);

@@ -133,9 +133,9 @@ public final class RolloutCommand extends Command {
     }
 
     /** Adds what a terminal's table leaves out. */
-    private void advise(Snapshot snapshot) {
+    private void advise(Snapshot snapshot) throws IOException {
         if (snapshot.rollout().failed()) {
-            CommandFailure failure = RolloutFailures.failed(snapshot);
+            CommandFailure failure = RolloutFailures.failed(snapshot, member());
             if (failure.why() != null) output().line("why:   " + failure.why());
             output().note(failure.whatToTry());
         }

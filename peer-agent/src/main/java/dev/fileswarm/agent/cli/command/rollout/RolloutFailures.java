@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.cli.access.Member;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.Count;
@@ -8,6 +9,8 @@ import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.agent.tracker.TrackerException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,13 +29,10 @@ final class RolloutFailures {
 
     private RolloutFailures() {}
 
-    static CommandFailure failed(Snapshot snapshot) {
+    static CommandFailure failed(Snapshot snapshot, Member member) throws IOException {
         List<Subscriber> failed = snapshot.in(State.FAILED);
         Rollout rollout = snapshot.rollout();
         String outcome = rollout.halted() ? " is halted: it failed on " : " failed on ";
-        String rollBack = rollout.previous() == null
-                ? ""
-                : "; or go back to v" + rollout.previous() + ": fileswarm rollback " + snapshot.argument();
         String message = failed.isEmpty()
                 ? "the rollout of " + snapshot.subject() + (rollout.halted() ? " is halted" : " failed")
                 : "the rollout of " + snapshot.subject() + outcome + failed.size() + " of "
@@ -41,7 +41,33 @@ final class RolloutFailures {
                 rollout.halted() ? "rollout-halted" : "rollout-failed",
                 message,
                 failed.isEmpty() ? null : reasons(failed),
-                "fix the cause, then: fileswarm rollout retry " + snapshot.argument() + rollBack);
+                "fix the cause, then: fileswarm rollout retry " + snapshot.argument()
+                        + rollbackAdvice(snapshot, member));
+    }
+
+    private static String rollbackAdvice(Snapshot snapshot, Member member) throws IOException {
+        Rollout rollout = snapshot.rollout();
+        try {
+            return member
+                    .read(tracker -> tracker.rollouts()
+                            .history(rollout.owner(), rollout.name(), new Reference.Tag(rollout.tag())))
+                    .rollbackTargets()
+                    .stream()
+                    .findFirst()
+                    .map(good -> "; or go back to v" + good.number() + ": fileswarm rollback " + snapshot.argument())
+                    .orElse("");
+        } catch (TrackerException e) {
+            return ""; // the rollout's failure matters more than this one
+        }
+    }
+
+    static CommandFailure noSource(Snapshot snapshot) {
+        return CommandFailure.failed(
+                "rollout-no-source",
+                "the rollout of " + snapshot.subject() + " is stalled on " + Snapshot.names(snapshot.in(State.WAITING)),
+                "no online machine holds all of v" + snapshot.rollout().version(),
+                "start a machine that holds it, or push its files again; "
+                        + keepWatching(snapshot.rollout().reference()));
     }
 
     /** The subscribers in {@code missing} are not live, though they have to be. */

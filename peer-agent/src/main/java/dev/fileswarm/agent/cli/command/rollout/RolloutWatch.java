@@ -87,9 +87,10 @@ public final class RolloutWatch {
                 if (snapshot.rollout().complete() && missing(snapshot).isEmpty()) return snapshot;
                 // One failure does not end the wait for the others, for whom this machine may be the only source.
                 if (snapshot.rollout().halted() || (snapshot.rollout().failed() && snapshot.isSettled()))
-                    throw RolloutFailures.failed(snapshot);
+                    throw RolloutFailures.failed(snapshot, invocation.member());
+                if (goal.needsSource() && snapshot.lacksSource()) throw RolloutFailures.noSource(snapshot);
             } while (poller.awaitNext(last == null ? 0 : last.subscribers().size()));
-            if (last != null && last.rollout().failed()) throw RolloutFailures.failed(last);
+            if (last != null && last.rollout().failed()) throw RolloutFailures.failed(last, invocation.member());
             if (last == null || poller.isTrackerDown())
                 throw RolloutFailures.timedOutUnseen(id.reference(), goal.timeout());
             throw RolloutFailures.timedOut(last, missing(last), goal.timeout());

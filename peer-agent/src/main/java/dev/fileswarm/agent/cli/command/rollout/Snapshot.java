@@ -33,6 +33,16 @@ record Snapshot(Rollout rollout, List<Subscriber> subscribers) {
                 .allMatch(state -> in(state).isEmpty());
     }
 
+    /** Whether no online machine holds the version, and every subscriber that lacks it has said that it cannot go on. */
+    boolean lacksSource() {
+        List<Subscriber> waiting = in(State.WAITING);
+        return rollout.completeCopies() == 0
+                && !rollout.halted()
+                && in(State.DOWNLOADING).isEmpty()
+                && !waiting.isEmpty()
+                && waiting.stream().allMatch(subscriber -> subscriber.reason() != null);
+    }
+
     /** Such as {@code anna/model:stable v7}. */
     String subject() {
         return rollout.reference() + " v" + rollout.version();

@@ -51,6 +51,7 @@ public final class WaitOptions {
                 live,
                 requirement == Requirement.ALL,
                 copies == null ? 0 : copies,
+                /* needsSource= */ false,
                 timeout == null ? DEFAULT_TIMEOUT : Times.parse("--timeout", timeout));
     }
 }

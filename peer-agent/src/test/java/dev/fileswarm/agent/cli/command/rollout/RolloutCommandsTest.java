@@ -148,6 +148,30 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void a_failure_recommends_the_last_good_version() throws IOException {
+        ok(anna, "push SOURCE NAME");
+        long second = homes.tracker().artifacts.lastMove("anna", name, "latest").counter();
+        Files.writeString(source.resolve("weights"), name + " three");
+        ok(anna, "push SOURCE NAME");
+        rollouts.outcome(second, "failed");
+        rollouts.play(Step.of("released", "db failed hook failed"));
+
+        assertThat(fails("rollout status NAME --watch", "rollout-failed").err()).contains("go back to v1:");
+        assertThat(fails("rollback NAME --wait", "rollout-failed").err()).doesNotContain("go back");
+    }
+
+    @Test
+    void a_rollback_to_a_version_that_no_online_machine_holds_does_not_wait() throws IOException {
+        ok(anna, "push SOURCE NAME");
+        Files.writeString(source.resolve("weights"), name + " three");
+        ok(anna, "push SOURCE NAME");
+        rollouts.play(Step.of("released", "db waiting"), Step.of("released", "db waiting no source is online"));
+
+        assertThat(fails("rollback NAME --wait", "rollout-no-source").err())
+                .contains("stalled on db", "no online machine holds all of v2");
+    }
+
+    @Test
     void a_halt_ends_the_wait_at_once_and_get_gives_the_previous_version_until_a_retry() {
         rollouts.play(Step.of("halted", "canary1 failed hook failed", "web staged"));
         fails("push SOURCE NAME --canary 1 --wait", "rollout-halted");

@@ -1,0 +1,52 @@
+package dev.fileswarm.tracker.rollout;
+
+import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.tracker.artifact.TagMove;
+import dev.fileswarm.tracker.shared.PeerName;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+@Schema(name = "Move", description = "A signed move of a tag, and how its rollout ended.")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record MoveView(
+        @Schema(requiredMode = REQUIRED) long counter,
+
+        @Schema(requiredMode = REQUIRED, description = "The version's number.")
+        long version,
+
+        @Schema(requiredMode = REQUIRED, description = "Optional signed fields.")
+        Map<String, String> attributes,
+
+        @Schema(requiredMode = REQUIRED) String signature,
+
+        @Schema(requiredMode = REQUIRED, description = "The owner or writer that signed the move.", example = "ann")
+        String signer,
+
+        @Nullable Instant startedAt,
+
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "`good` if it was released and, if it had subscribers, became live on more of them"
+                        + " than it failed on; else `failed` if it halted or failed on any.")
+        RecordedMove.Outcome outcome,
+
+        @Schema(requiredMode = REQUIRED, description = "Whether the version has been removed since.")
+        boolean removed) {
+
+    static MoveView of(RecordedMove recorded, PeerName owner, boolean removed) {
+        TagMove move = recorded.move();
+        return new MoveView(
+                move.counter(),
+                move.number(),
+                move.attributes(),
+                move.signature(),
+                move.attributes().getOrDefault("writer", owner.text()),
+                recorded.startedAt(),
+                recorded.outcome(),
+                removed);
+    }
+}
