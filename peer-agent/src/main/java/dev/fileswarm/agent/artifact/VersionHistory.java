@@ -1,13 +1,16 @@
 package dev.fileswarm.agent.artifact;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.store.Catalogue;
+import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,10 @@ final class VersionHistory {
             .build();
 
     private final Catalogue catalogue;
+
+    /** Entries that a full disk has refused. They count until the agent stops, and go into the next write. */
+    @GuardedBy("this")
+    private final Map<String, String> unsaved = new HashMap<>();
 
     /**
      * What a version number or a tag last resolved to. An entry outlives a removal, so that replays are still detected.
@@ -82,7 +89,7 @@ final class VersionHistory {
 
     synchronized void record(SignedVersion version) {
         String path = path(version, new Reference.Version(version.number()));
-        if (read(path).filter(known -> !known.removed()).isEmpty()) catalogue.value(path, entry(version, 0));
+        if (read(path).filter(known -> !known.removed()).isEmpty()) write(path, entry(version, 0));
     }
 
     /** Records a tag move and its version, unless a later move is on record. */
@@ -90,7 +97,7 @@ final class VersionHistory {
         record(tag.version());
         String path = path(tag.version(), new Reference.Tag(tag.name()));
         if (read(path).filter(known -> known.counter() >= tag.counter()).isEmpty()) {
-            catalogue.value(path, entry(tag.version(), tag.counter()));
+            write(path, entry(tag.version(), tag.counter()));
         }
     }
 
@@ -101,19 +108,19 @@ final class VersionHistory {
         read(path)
                 .filter(known -> known.counter() == move.counter() && known.halted() != halted)
                 .map(known -> new Entry(known.version(), known.counter(), known.removed(), halted, previous))
-                .ifPresent(changed -> catalogue.value(path, JSON.writeValueAsString(changed)));
+                .ifPresent(changed -> write(path, JSON.writeValueAsString(changed)));
     }
 
     /** Records that a version or tag is gone, unless a move after {@code lastSeen} has been recorded meanwhile. */
     synchronized void recordRemoval(
             PeerName owner, PeerKey key, ArtifactName name, Reference.Selector selector, Entry lastSeen) {
         String path = path(owner, key, name, selector);
-        if (!lastSeen.removed() && read(path).equals(Optional.of(lastSeen)))
-            catalogue.value(path, lastSeen.toRemovedJson());
+        if (!lastSeen.removed() && read(path).equals(Optional.of(lastSeen))) write(path, lastSeen.toRemovedJson());
     }
 
     /** Records that an artifact is gone with all its versions and tags. */
     synchronized void recordRemoval(PeerName owner, PeerKey key, ArtifactName name) {
+        saveUnsaved();
         Map<String, String> entries = new HashMap<>(catalogue.values(prefix(owner, key, name)));
         entries.replaceAll((_, json) -> parse(json).toRemovedJson());
         catalogue.change(entries, List.of());
@@ -139,8 +146,27 @@ final class VersionHistory {
         return counter;
     }
 
-    private Optional<Entry> read(String path) {
-        return catalogue.value(path).map(VersionHistory::parse);
+    private synchronized Optional<Entry> read(String path) {
+        return Optional.ofNullable(unsaved.get(path))
+                .or(() -> catalogue.value(path))
+                .map(VersionHistory::parse);
+    }
+
+    /** A full disk must not make a subscriber refuse the rollback of the version that has filled it. */
+    @GuardedBy("this")
+    private void write(String path, String json) {
+        unsaved.put(path, json);
+        try {
+            saveUnsaved();
+        } catch (UncheckedIOException e) {
+            if (!(e.getCause() instanceof StoreException disk) || disk.kind() != StoreException.Kind.DISK_FULL) throw e;
+        }
+    }
+
+    @GuardedBy("this")
+    private void saveUnsaved() {
+        catalogue.change(Map.copyOf(unsaved), List.of());
+        unsaved.clear();
     }
 
     private static Entry parse(String json) {
