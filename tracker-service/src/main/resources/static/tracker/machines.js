@@ -10,6 +10,7 @@ import { SearchField } from '/kit/search.js';
 import { Card, Facts } from '/kit/shell.js';
 import { Badge, Empty, Progress } from '/kit/status.js';
 import { Table } from '/kit/table.js';
+import { lastLine } from './reasons.js';
 import { progressOf, STATE_ORDER, StateBadge, STATES } from './states.js';
 
 /** @import { Column } from '/kit/table.js' */
@@ -193,7 +194,7 @@ function fill(machine) {
 function detailOf(machine) {
   const { state, reason, liveVersion, bytesPerSecond = 0 } = machine;
   if (state === 'downloading') return `${percent(progressOf(machine))} · ${rate(bytesPerSecond)}`;
-  if (state === 'failed' && reason) return reason;
+  if (state === 'failed' && reason) return lastLine(reason);
   if (state === 'staged') return 'Ready to switch';
   return liveVersion ? `Runs v${liveVersion}` : 'No version yet';
 }

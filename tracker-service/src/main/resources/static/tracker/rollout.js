@@ -14,6 +14,7 @@ import { readList, request, statusOf } from './api.js';
 import { Copies } from './copies.js';
 import { Pending } from './list.js';
 import { Machines, useMachineLink } from './machines.js';
+import { excerpt } from './reasons.js';
 import { useSession } from './session.js';
 import { RolloutBadge, StateBar } from './states.js';
 
@@ -96,7 +97,7 @@ function Failures({ rollout, machines, onRetry }) {
         ${group.slice(0, MAX_NAMES_PER_REASON).map(({ peer }) => html`<a href=${machineLink(peer)}>${peer}</a>`)}
         ${group.length > MAX_NAMES_PER_REASON && html`<span>and ${number(group.length - MAX_NAMES_PER_REASON)} more</span>`}
       </div>
-      <p class="reason clamped mono" dir="auto">${reason}</p>
+      <p class="reason mono" dir="auto">${excerpt(reason)}</p>
     </div>
   `;
   const title = failed.length > 0 ? `${count(failed.length, 'machine')} failed` : 'A machine failed and has since left the rollout';
