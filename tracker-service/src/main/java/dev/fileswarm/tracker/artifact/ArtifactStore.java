@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -22,6 +23,9 @@ import org.springframework.stereotype.Repository;
 @Repository
 class ArtifactStore implements StoreIndexes {
     static final String ARTIFACTS = "artifacts";
+
+    /** Keeps a query far below the 16 MiB that MongoDB allows. */
+    private static final int VALUES_PER_QUERY = 5_000;
 
     private final MongoOperations mongo;
     private final ApplicationEventPublisher events;
@@ -76,10 +80,10 @@ class ArtifactStore implements StoreIndexes {
 
     /** The artifacts, tombstones included, that have one of the values in an indexed field. */
     List<ArtifactDocument> withAny(String field, Stream<String> values) {
-        List<String> wanted = values.distinct().toList();
-        return wanted.isEmpty()
-                ? List.of()
-                : mongo.find(Query.query(where(field).in(wanted)), ArtifactDocument.class);
+        return values.distinct()
+                .gather(Gatherers.windowFixed(VALUES_PER_QUERY))
+                .flatMap(some -> mongo.find(Query.query(where(field).in(some)), ArtifactDocument.class).stream())
+                .toList();
     }
 
     long countOf(String member) {

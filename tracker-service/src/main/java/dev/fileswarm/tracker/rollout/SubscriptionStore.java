@@ -89,7 +89,7 @@ class SubscriptionStore implements StoreIndexes {
 
     /** Every subscription that at least one peer has. */
     List<Subscription> distinct() {
-        return mongo.findDistinct(new Query(), "keys", SUBSCRIPTIONS, String.class).stream()
+        return Plain.distinct(mongo, SUBSCRIPTIONS, "keys").stream()
                 .map(Subscription::parse)
                 .toList();
     }

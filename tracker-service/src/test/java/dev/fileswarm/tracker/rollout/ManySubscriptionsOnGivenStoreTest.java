@@ -1,0 +1,55 @@
+package dev.fileswarm.tracker.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.tracker.OnGivenStore;
+import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** More subscriptions than fit one document of MongoDB. The embedded store has no such limit. */
+@OnGivenStore
+class ManySubscriptionsOnGivenStoreTest extends RolloutFixture {
+    private static final int MEMBERS = 120;
+    private static final int SUBSCRIPTIONS_PER_MEMBER = 1_000;
+
+    @Override
+    TestTracker tracker() {
+        return TestTracker.sharedOnGivenStore();
+    }
+
+    @Test
+    void rollouts_are_listed_when_the_subscriptions_exceed_16_mib() {
+        subscriber("web");
+        start(1, Map.of());
+        SubscriptionStore store = tracker().bean(SubscriptionStore.class);
+        List<Membership> members = IntStream.range(0, MEMBERS)
+                .mapToObj(_ -> new Membership(PeerName.of(TestPeer.freshName("many")), Instant.EPOCH))
+                .toList();
+        try {
+            members.forEach(member -> store.save(SubscriptionsDocument.of(member, subscriptionsOf(member))));
+
+            assertThat(ann.api()
+                            .get("/api/v1/rollouts?limit=1000")
+                            .is(200)
+                            .json()
+                            .path("items")
+                            .findValuesAsString("owner"))
+                    .contains(ann.name());
+        } finally {
+            members.forEach(member -> store.delete(member.text()));
+        }
+    }
+
+    private static List<Subscription> subscriptionsOf(Membership member) {
+        return IntStream.range(0, SUBSCRIPTIONS_PER_MEMBER)
+                .mapToObj(i -> new Subscription(member.name(), "%064d".formatted(i), "t".repeat(64)))
+                .toList();
+    }
+}
