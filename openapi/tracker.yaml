@@ -658,8 +658,9 @@ paths:
       - artifacts
   /api/v1/artifacts/{owner}/{name}/sequence:
     get:
-      description: A new version must exceed both. Also answers for a name that is
-        unused or was removed.
+      description: "A new version must exceed both. Also answers for a name that is\
+        \ unused or was removed. After a restore from a backup, lastNumber includes\
+        \ the versions that subscribers report."
       operationId: getArtifactSequence
       parameters:
       - example: ann
@@ -10289,6 +10290,15 @@ components:
           type: integer
           format: int64
           description: The counter of the assignment's move.
+          maximum: 9007199254740991
+          minimum: 0
+        highestVersion:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: "The highest version number that the subscriber has verified,\
+            \ for a move that it refuses. Needs the feature `highest-version`."
           maximum: 9007199254740991
           minimum: 0
         liveVersion:

@@ -47,6 +47,7 @@ public final class Artifacts {
     private final PeerKey ownKey;
     private final TrackerClient tracker;
     private final OwnerKeys keys;
+    private final VersionHistory history;
     private final WriterLists writers;
     private final WriterEditor writerEditor;
     private final GoodVersions goodVersions;
@@ -64,7 +65,7 @@ public final class Artifacts {
             Catalogue catalogue,
             Clock clock) {
         Signatures signatures = new Signatures(trackerId);
-        VersionHistory history = new VersionHistory(catalogue);
+        this.history = new VersionHistory(catalogue);
         ArtifactClient client = tracker.artifacts();
         Phases phases = new Phases(tracker.rollouts());
         this.self = self;
@@ -194,6 +195,14 @@ public final class Artifacts {
             if (!e.isPassing()) throw explain(e, reference);
             return resolver.cached(reference).orElseThrow(() -> explain(e, reference));
         }
+    }
+
+    /** The highest version number of an artifact that this machine has verified; 0 for none. Does not ask the tracker. */
+    public long highestNumber(Reference artifact) throws IOException {
+        PeerName owner = ownerOf(artifact);
+        return keys.pinned(owner)
+                .map(key -> history.highestNumber(owner, key, artifact.name()))
+                .orElse(0L);
     }
 
     /** The last verified answer for each version number and tag of an artifact. Does not ask the tracker. */

@@ -243,13 +243,13 @@ final class Resolver {
         String seen = known.removed()
                 ? "that tag removed"
                 : "a later move to v" + known.version().number();
-        String remedy = known.removed() ? " to remove the tag and set it again" : " to push or tag again";
+        String remedy = known.removed() ? " to remove the tag and set it again" : " to push the current files again";
         return new AgentException(
                 AgentException.Kind.INTEGRITY,
                 "tag-replayed",
                 "the tracker says that " + reference + " is v" + offered.number() + ", but this machine has seen "
                         + seen,
                 "the tracker may have been restored from a backup; ask " + offered.owner() + remedy
-                        + ", or name a version: " + offered.reference());
+                        + "; to use the older version, name it: " + offered.reference());
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerName;
 import org.jspecify.annotations.NullMarked;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A subscriber's state in one rollout, as it is sent to the tracker.
  *
  * @param counter with {@code attempt}, that of the {@link Assignment} which the state refers to
+ * @param highestVersion the highest version number that the subscriber has verified; only for a move that it refuses
  */
 @NullMarked
 public record SubscriberReport(
@@ -23,7 +25,54 @@ public record SubscriberReport(
         long bytesTotal,
         long bytesPerSecond,
         long bytesReceived,
-        @Nullable String reason) {
+        @Nullable String reason,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long highestVersion) {
     /** The tracker's limit, in characters. */
     public static final int MAX_REASON_LENGTH = 2_000;
+
+    public SubscriberReport(
+            PeerName owner,
+            ArtifactName name,
+            String tag,
+            long counter,
+            int attempt,
+            String state,
+            @Nullable Long liveVersion,
+            long bytesDone,
+            long bytesTotal,
+            long bytesPerSecond,
+            long bytesReceived,
+            @Nullable String reason) {
+        this(
+                owner,
+                name,
+                tag,
+                counter,
+                attempt,
+                state,
+                liveVersion,
+                bytesDone,
+                bytesTotal,
+                bytesPerSecond,
+                bytesReceived,
+                reason,
+                null);
+    }
+
+    public SubscriberReport withHighestVersion(@Nullable Long number) {
+        return new SubscriberReport(
+                owner,
+                name,
+                tag,
+                counter,
+                attempt,
+                state,
+                liveVersion,
+                bytesDone,
+                bytesTotal,
+                bytesPerSecond,
+                bytesReceived,
+                reason,
+                number);
+    }
 }

@@ -41,7 +41,20 @@ public final class SubscriptionClient {
                         new Query("/assignments").with("after", after).with("limit", Page.MAX_LIMIT), ASSIGNMENTS));
     }
 
+    /** Leaves out what the tracker's release does not know. */
     public void report(List<SubscriberReport> reports) throws TrackerException {
+        List<SubscriberReport> basic =
+                reports.stream().map(report -> report.withHighestVersion(null)).toList();
+        try {
+            send(basic.equals(reports) || tracker.supports(TrackerFeature.HIGHEST_VERSION) ? reports : basic);
+        } catch (TrackerProblemException e) {
+            // During an upgrade, two requests may reach trackers of different releases.
+            if (!e.is(ProblemCode.UNKNOWN_FIELD)) throw e;
+            send(basic);
+        }
+    }
+
+    private void send(List<SubscriberReport> reports) throws TrackerException {
         for (int first = 0; first < reports.size(); first += MAX_REPORTS) {
             List<SubscriberReport> batch = reports.subList(first, Math.min(reports.size(), first + MAX_REPORTS));
             tracker.send("POST", new Query("/subscriber-reports"), new Items<>(batch));

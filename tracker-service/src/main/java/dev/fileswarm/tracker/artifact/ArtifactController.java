@@ -102,7 +102,8 @@ class ArtifactController {
     @Operation(
             operationId = "getArtifactSequence",
             summary = "Get the last version number and tag counter",
-            description = "A new version must exceed both. Also answers for a name that is unused or was removed.")
+            description = "A new version must exceed both. Also answers for a name that is unused or was removed."
+                    + " After a restore from a backup, lastNumber includes the versions that subscribers report.")
     @Fails(ErrorCode.VALIDATION_FAILED)
     @GetMapping("/{owner}/{name}/sequence")
     SequenceView sequence(@PathVariable PeerName owner, @PathVariable String name) {

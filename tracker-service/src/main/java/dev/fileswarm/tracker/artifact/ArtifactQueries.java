@@ -22,11 +22,15 @@ import org.springframework.stereotype.Component;
 /** Answers reads. A peer that has blocked the reader looks offline, and its copies are not counted. */
 @Component
 class ArtifactQueries {
+    /** Any member can report any number, and must not be able to use up an artifact's range. */
+    private static final long MAX_FORGOTTEN_VERSIONS = 10_000;
+
     private final ArtifactStore artifacts;
     private final VersionStore versions;
     private final Peers peers;
     private final Blocks blocks;
     private final CompleteCopies copies;
+    private final ReportedNumbers reported;
 
     /** An artifact whose owner is still registered. */
     private record Owned(ArtifactDocument artifact, PeerInfo owner) {
@@ -41,12 +45,19 @@ class ArtifactQueries {
         }
     }
 
-    ArtifactQueries(ArtifactStore artifacts, VersionStore versions, Peers peers, Blocks blocks, CompleteCopies copies) {
+    ArtifactQueries(
+            ArtifactStore artifacts,
+            VersionStore versions,
+            Peers peers,
+            Blocks blocks,
+            CompleteCopies copies,
+            ReportedNumbers reported) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.peers = peers;
         this.blocks = blocks;
         this.copies = copies;
+        this.reported = reported;
     }
 
     Page<ArtifactView> list(ArtifactStore.Filter filter, @Nullable String after, int limit, Caller reader) {
@@ -115,9 +126,14 @@ class ArtifactQueries {
                 page.next());
     }
 
+    /** Includes the numbers that only subscribers remember, because they refuse another version under one of those. */
     SequenceView sequence(ArtifactId id) {
         ArtifactDocument artifact = artifacts.get(id);
-        return new SequenceView(artifact.lastNumber(), artifact.lastCounter());
+        long limit = Math.min(artifact.lastNumber() + MAX_FORGOTTEN_VERSIONS, WriteRules.MAX_NUMBER_JUMP - 1);
+        List<TagId> tags =
+                artifact.tags().stream().map(move -> new TagId(id, move.name())).toList();
+        long lastNumber = reported.of(tags).filter(number -> number <= limit).reduce(artifact.lastNumber(), Math::max);
+        return new SequenceView(lastNumber, artifact.lastCounter());
     }
 
     VersionView view(PeerInfo owner, String name, VersionDocument version, Caller reader) {

@@ -17,7 +17,7 @@ class WriteRules {
      * A number or counter may jump ahead up to these values, and beyond them only grows by one. Tombstones outlive their
      * owner, who must not be able to exhaust the range for the next owner of the name.
      */
-    private static final long MAX_NUMBER_JUMP = 1_000_000_000;
+    static final long MAX_NUMBER_JUMP = 1_000_000_000;
 
     private static final long MAX_COUNTER_JUMP = 1_000_000_000_000_000L;
 

@@ -77,12 +77,15 @@ class Reconciler {
                     ? stored
                     : RolloutDocument.start(tag, all, clock.instant());
             RolloutDocument requested = request.apply(current, all);
-            RolloutDocument next =
-                    requested.with(requested.state().advance(tag.strategy(), participants(requested, all)));
+            List<RolloutState.Participant> participants = participants(requested, all);
+            RolloutDocument next = requested.with(
+                    requested.state().advance(tag.strategy(), participants),
+                    participants.stream().anyMatch(RolloutState.Participant::online));
             if (!next.equals(stored)) {
                 if (!store.compareAndSet(stored, next)) continue;
                 if (!current.equals(stored) || next.phase() != current.phase()) metrics.entered(next.phase());
-                events.publishEvent(new RolloutEvent.Assigned(id));
+                if (!current.equals(stored) || !next.state().equals(current.state()))
+                    events.publishEvent(new RolloutEvent.Assigned(id));
             }
             return Optional.of(new Rollout(tag, next, all));
         }

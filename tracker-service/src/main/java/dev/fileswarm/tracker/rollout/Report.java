@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param counter the tag move that the state refers to
  * @param attempt the attempt that a failure refers to
+ * @param highestVersion the highest version number that the subscriber has verified
  */
 record Report(
         long counter,
@@ -17,7 +18,8 @@ record Report(
         @Nullable Long bytesTotal,
         @Nullable Long bytesPerSecond,
         @Nullable Long bytesReceived,
-        @Nullable String reason) {
+        @Nullable String reason,
+        @Nullable Long highestVersion) {
 
     /** The report of a subscriber that has said nothing about a rollout yet. */
     static Report waiting(RolloutDocument rollout, @Nullable Long liveVersion) {
@@ -26,6 +28,7 @@ record Report(
                 rollout.attempt(),
                 SubscriberState.WAITING,
                 liveVersion,
+                null,
                 null,
                 null,
                 null,

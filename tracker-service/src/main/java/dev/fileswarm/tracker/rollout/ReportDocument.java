@@ -33,7 +33,8 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 .append("bytesTotal", report.bytesTotal())
                 .append("bytesPerSecond", report.bytesPerSecond())
                 .append("bytesReceived", report.bytesReceived())
-                .append("reason", report.reason());
+                .append("reason", report.reason())
+                .append("highestVersion", report.highestVersion());
         bson.values().removeIf(Objects::isNull);
         return bson;
     }
@@ -48,7 +49,8 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 bson.getLong("bytesTotal"),
                 bson.getLong("bytesPerSecond"),
                 bson.getLong("bytesReceived"),
-                bson.getString("reason"));
+                bson.getString("reason"),
+                bson.getLong("highestVersion"));
         return new ReportDocument(
                 bson.getString("rollout"),
                 bson.getString("member"),

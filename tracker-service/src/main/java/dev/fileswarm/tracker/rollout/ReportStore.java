@@ -3,7 +3,9 @@ package dev.fileswarm.tracker.rollout;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.ReplaceOneModel;
 import com.mongodb.client.model.ReplaceOptions;
+import dev.fileswarm.tracker.artifact.ReportedNumbers;
 import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.util.ArrayList;
@@ -11,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.bson.conversions.Bson;
@@ -22,7 +25,7 @@ import org.springframework.stereotype.Repository;
 
 /** Reads and writes subscribers' reports. */
 @Repository
-class ReportStore implements StoreIndexes {
+class ReportStore implements StoreIndexes, ReportedNumbers {
     static final String REPORTS = "subscriberReports";
 
     private final MongoOperations mongo;
@@ -46,6 +49,19 @@ class ReportStore implements StoreIndexes {
         return find(Filters.eq("rollout", tag.key()));
     }
 
+    /** A subscriber that has seen a later move refuses the restored one, and so has failed. */
+    @Override
+    public LongStream of(List<TagId> tags) {
+        return find(Filters.and(
+                        Filters.in("rollout", tags.stream().map(TagId::key).toList()),
+                        Filters.eq("state", SubscriberState.FAILED.name())))
+                .stream()
+                .map(ReportDocument::report)
+                .flatMap(report -> Stream.of(report.liveVersion(), report.highestVersion()))
+                .filter(Objects::nonNull)
+                .mapToLong(Long::longValue);
+    }
+
     List<ReportDocument> ofMember(String member) {
         return find(Filters.eq("member", member));
     }
@@ -57,7 +73,7 @@ class ReportStore implements StoreIndexes {
 
     /** The tags that have a report. */
     List<TagId> tags() {
-        return mongo.findDistinct(new Query(), "rollout", REPORTS, String.class).stream()
+        return Plain.distinct(mongo, REPORTS, "rollout").stream()
                 .map(TagId::parse)
                 .toList();
     }

@@ -58,7 +58,16 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
                     maxLength = MAX_REASON_LENGTH,
                     description = "Control characters other than line feed and tab are replaced by U+FFFD.")
             @Nullable
-            String reason) {
+            String reason,
+
+            @Min(0)
+            @Max(MAX_INTEGER)
+            @Schema(
+                    description =
+                            "The highest version number that the subscriber has verified, for a move that it refuses."
+                                    + " Needs the feature `highest-version`.")
+            @Nullable
+            Long highestVersion) {
 
         Report report() {
             // A reason quotes a hook's output. Refusing it for a stray byte would hide the failure.
@@ -72,7 +81,8 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
                     bytesTotal,
                     bytesPerSecond,
                     bytesReceived,
-                    printable);
+                    printable,
+                    highestVersion);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
@@ -15,6 +16,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param counter the counter of the tag move
  * @param revision the number of updates since that move
  * @param required the subscribers that were online at the start or the last retry, in lower case
+ * @param idle true while the rollout is gated and no subscriber is online; otherwise null
  */
 @Document(RolloutStore.ROLLOUTS)
 record RolloutDocument(
@@ -26,13 +28,14 @@ record RolloutDocument(
         Phase phase,
         @Nullable Phase haltedIn,
         int attempt,
-        List<String> canaries) {
+        List<String> canaries,
+        @Nullable Boolean idle) {
 
     static RolloutDocument start(CurrentTag tag, List<Subscriber> subscribers, Instant now) {
 
         Phase first = RolloutState.start(tag.strategy()).phase();
         return new RolloutDocument(
-                tag.id().key(), tag.counter(), 0, now, online(subscribers), first, null, 0, List.of());
+                tag.id().key(), tag.counter(), 0, now, online(subscribers), first, null, 0, List.of(), null);
     }
 
     /** The next attempt, which requires the subscribers that are online now. */
@@ -48,7 +51,8 @@ record RolloutDocument(
                 next.phase(),
                 next.haltedIn(),
                 next.attempt(),
-                next.canaries());
+                next.canaries(),
+                idle);
     }
 
     private static List<String> online(List<Subscriber> subscribers) {
@@ -62,9 +66,10 @@ record RolloutDocument(
         return new RolloutState(phase, haltedIn, attempt, canaries);
     }
 
-    /** The next revision, or this one if the state is the same. */
-    RolloutDocument with(RolloutState next) {
-        if (next.equals(state())) return this;
+    /** The next revision, or this one if nothing has changed. */
+    RolloutDocument with(RolloutState next, boolean isAnyOnline) {
+        Boolean nextIdle = (next.phase().isGated() && !isAnyOnline) ? Boolean.TRUE : null;
+        if (next.equals(state()) && Objects.equals(nextIdle, idle)) return this;
         return new RolloutDocument(
                 id,
                 counter,
@@ -74,6 +79,7 @@ record RolloutDocument(
                 next.phase(),
                 next.haltedIn(),
                 next.attempt(),
-                next.canaries());
+                next.canaries(),
+                nextIdle);
     }
 }

@@ -49,8 +49,20 @@ class RolloutStore implements StoreIndexes {
                 .collect(Collectors.toMap(RolloutDocument::id, Function.identity()));
     }
 
-    List<TagId> idsIn(Stream<Phase> phases) {
-        Query query = Query.query(where("phase").in(phases.map(Phase::name).toList()));
+    List<TagId> ids() {
+        return idsOf(new Query());
+    }
+
+    /** The gated rollouts that have an online subscriber. The others cannot advance until one arrives. */
+    List<TagId> activeIds() {
+        List<String> gated = Stream.of(Phase.values())
+                .filter(Phase::isGated)
+                .map(Phase::name)
+                .toList();
+        return idsOf(Query.query(where("phase").in(gated).and("idle").ne(true)));
+    }
+
+    private List<TagId> idsOf(Query query) {
         query.fields().include("_id");
         return mongo.find(query, org.bson.Document.class, ROLLOUTS).stream()
                 .map(found -> TagId.parse(found.getString("_id")))

@@ -69,8 +69,7 @@ class RolloutSweeper {
     /** Makes the transitions that a crashed tracker left undone, and those that only waited for a grace period. */
     @Scheduled(initialDelay = ADVANCE_EVERY_MILLIS, fixedDelay = ADVANCE_EVERY_MILLIS)
     void advance() {
-        orLater(() ->
-                rollouts.idsIn(Stream.of(Phase.values()).filter(Phase::isGated)).forEach(this::follow));
+        orLater(() -> rollouts.activeIds().forEach(this::follow));
     }
 
     /** Removes what a crash, or a request that raced with a removal, left behind. Readers never see it. */
@@ -79,10 +78,16 @@ class RolloutSweeper {
         orLater(() -> {
             Membership.ended(subscriptionStore.members(), peers).forEach(subscriptionStore::delete);
             Membership.ended(reports.members(), peers).forEach(reports::deleteOfMember);
-            Stream.concat(rollouts.idsIn(Stream.of(Phase.values())).stream(), reports.tags().stream())
+            List<TagId> reported = reports.tags();
+            Stream.concat(rollouts.ids().stream(), reported.stream())
                     .distinct()
                     .gather(Gatherers.windowFixed(TAGS_PER_QUERY))
                     .forEach(this::forgetRemoved);
+            // A crash can leave a rollout idle although a subscriber has returned.
+            reported.stream()
+                    .gather(Gatherers.windowFixed(TAGS_PER_QUERY))
+                    .map(tags::existing)
+                    .forEach(reconciler::reconcileDue);
         });
     }
 

@@ -181,7 +181,7 @@ class RolloutsTest extends RolloutFixture {
     void a_transition_that_a_killed_tracker_never_made_is_made_by_another_trackers_sweep() {
         TestPeer web = subscriber("web");
         TestRollout rollout = start(1, ONE_CANARY);
-        Report live = new Report(rollout.counter(), 0, SubscriberState.LIVE, 1L, null, null, null, null, null);
+        Report live = new Report(rollout.counter(), 0, SubscriberState.LIVE, 1L, null, null, null, null, null, null);
         String member = Membership.of(tracker().bean(Peers.class).known(PeerName.of(web.name())))
                 .text();
         tracker()
@@ -191,6 +191,32 @@ class RolloutsTest extends RolloutFixture {
         sibling().bean(RolloutSweeper.class).advance();
 
         assertThat(assignment(web.api())).isEqualTo("released 0 true");
+    }
+
+    @Test
+    void a_gated_rollout_is_swept_only_while_a_subscriber_is_online() {
+        RolloutStore store = tracker().bean(RolloutStore.class);
+        start(1, TOGETHER);
+        assertThat(store.activeIds()).doesNotContain(modelId());
+
+        TestPeer web = subscriber("web");
+        Await.until("it is swept", () -> store.activeIds().contains(modelId()));
+
+        TestRollout.subscribe(web).is(204);
+        Await.until("it is left alone", () -> !store.activeIds().contains(modelId()));
+    }
+
+    @Test
+    void the_sequence_includes_plausible_numbers_that_only_subscribers_remember() {
+        TestRollout restored = start(1, Map.of());
+        String sequence = TestVersion.path(ann.name(), "model") + "/sequence";
+
+        restored.report(subscriber("a"), "failed", "liveVersion", 3);
+        assertThat(ann.api().get(sequence).text("lastNumber")).isEqualTo("3");
+
+        restored.report(subscriber("b"), "failed", "liveVersion", 3, "highestVersion", 5);
+        restored.report(subscriber("c"), "failed", "highestVersion", 999_999_999);
+        assertThat(ann.api().get(sequence).text("lastNumber")).isEqualTo("5");
     }
 
     @Test
@@ -213,7 +239,7 @@ class RolloutsTest extends RolloutFixture {
                 .compareAndSet(
                         null,
                         new RolloutDocument(
-                                removedTag, 1, 0, Instant.EPOCH, List.of(), Phase.RELEASED, null, 0, List.of()));
+                                removedTag, 1, 0, Instant.EPOCH, List.of(), Phase.RELEASED, null, 0, List.of(), null));
         assertThat(rollout.read().text("subscribers")).isEqualTo("1");
 
         tracker().bean(RolloutSweeper.class).clean();
