@@ -17,6 +17,7 @@ import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubRoutes;
 import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.PeopleService;
@@ -36,13 +37,6 @@ import org.jspecify.annotations.Nullable;
 /** Assembles an agent's HTTP gateway when it is asked for. An agent without one loads none of its classes. Thread-safe. */
 @NullMarked
 public final class Gateways implements GatewayService, AutoCloseable {
-    /**
-     * Where a gateway can be reached.
-     *
-     * @param url without a trailing slash
-     */
-    public record Address(String url, int port, Path tokenFile) {}
-
     /** The parts of the agent that a gateway uses. */
     record Parts(
             TrackerClient tracker,
@@ -52,7 +46,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             IndexCache indexes,
             Transfers transfers) {}
 
-    private record Running(Links links, ContentReader reader) {}
+    private record Running(GatewaySettings settings, Address address, Links links, ContentReader reader) {}
 
     private final AgentSettings agent;
     private final Parts parts;
@@ -60,10 +54,37 @@ public final class Gateways implements GatewayService, AutoCloseable {
     private final OpenParts opened = new OpenParts();
 
     private volatile @Nullable Running running;
+    private volatile boolean isAgentLongLived;
 
     Gateways(AgentSettings agent, Parts parts) {
         this.agent = agent;
         this.parts = parts;
+    }
+
+    /** Lets other commands start the gateway, because the agent runs until it is stopped. */
+    public void becomeLongLived() {
+        isAgentLongLived = true;
+    }
+
+    @Override
+    public synchronized Address ensureRunning(Options options) throws AgentException, IOException {
+        if (!isAgentLongLived) {
+            throw new AgentException(
+                    ErrorCode.HOME_IN_USE,
+                    "a download in the foreground is using this home, and a gateway would end with it",
+                    "wait for it to finish, or stop it: fileswarm stop");
+        }
+        GatewaySettings settings = GatewaySettings.of(options);
+        Running gateway = running;
+        if (gateway == null) return start(settings);
+        if (gateway.settings().equals(settings)) return gateway.address();
+        // Replacing it would break its downloads, and could drop an option that protects it.
+        throw new AgentException(
+                ErrorCode.HOME_IN_USE,
+                "the agent already runs a gateway with other options, at "
+                        + gateway.address().url() + "/",
+                "run \"fileswarm stop\" and repeat this command; or add the options to config.toml, such as"
+                        + " gateway-trust = [\"NAME\"], and restart the agent");
     }
 
     /** Starts the gateway, which runs until it or the agent is closed. */
@@ -96,8 +117,9 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     token,
                     offers,
                     parts.artifacts());
-            running = new Running(links, reader);
-            return new Address(url, port, folder.tokenFile());
+            Address address = new Address(url, port, folder.tokenFile());
+            running = new Running(settings, address, links, reader);
+            return address;
         } finally {
             if (!isRunning()) close();
         }

@@ -2,7 +2,9 @@ package dev.fileswarm.agent.gateway;
 
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.service.GatewayService;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,33 @@ public record GatewaySettings(
         /** The first byte is given up on before the 10 s after which Hugging Face's clients would, so that they see the reason. */
         public static final Bounds STANDARD = new Bounds(
                 512, Duration.ofSeconds(60), new ContentReader.Timeouts(Duration.ofSeconds(8), Duration.ofSeconds(30)));
+    }
+
+    public static GatewaySettings of(GatewayService.Options options) {
+        List<Path> tls = options.tlsFiles().stream().map(Path::of).toList();
+        return new GatewaySettings(
+                InetAddress.ofLiteral(options.bind()),
+                options.port(),
+                options.cacheBytes(),
+                options.open(),
+                tls.isEmpty() ? null : new TlsFiles(tls.getFirst(), tls.getLast()),
+                options.url(),
+                options.trusted().stream().map(PeerName::new).toList(),
+                Bounds.STANDARD);
+    }
+
+    /** The form in which settings are sent to a running agent. */
+    public GatewayService.Options toOptions() {
+        return new GatewayService.Options(
+                bind.getHostAddress(),
+                port,
+                cacheBytes,
+                isOpen,
+                tls == null
+                        ? List.of()
+                        : List.of(tls.certificate().toString(), tls.key().toString()),
+                url,
+                trusted.stream().map(PeerName::value).toList());
     }
 
     /** A gateway on loopback that has a public URL is behind a proxy, whose clients look local. */

@@ -7,6 +7,10 @@ import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.transfer.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +82,35 @@ class GatewayCommandsTest {
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err()).contains("the gateway cannot listen on 127.0.0.1 port " + tracker.port());
+    }
+
+    @Test
+    void startsTheGatewayInARunningAgentAndKeepsItsOptions() throws Exception {
+        Thread agent = Thread.ofVirtual().start(() -> anna.run("peer"));
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            Await.until(() -> Files.exists(anna.home().resolve("agent.json")));
+            assertThat(anna.run("gateway", "--port", Integer.toString(tracker.port()))
+                            .err())
+                    .contains("cannot listen");
+            assertThat(anna.run("gateway", "--port", "0", "--limit-up", "1MB/s").err())
+                    .contains("fileswarm limit");
+
+            CommandLineRunner.Ran started = anna.run("gateway", "--port", "0", "--trust", "anna");
+
+            assertThat(started.status()).as(started.err()).isZero();
+            assertThat(started.err()).contains("gateway-port");
+            assertThat(anna.run("gateway", "--port", "0", "--trust", "anna").out())
+                    .isEqualTo(started.out());
+            assertThat(anna.run("gateway", "--port", "0", "--trust", "ben").err())
+                    .contains("other options", "gateway-trust");
+            URI model = URI.create(started.out().strip().replaceFirst(".* ", "") + "api/models/org/model");
+            assertThat(http.send(HttpRequest.newBuilder(model).build(), HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .contains("trusts (anna)");
+        } finally {
+            anna.run("stop");
+            agent.join();
+        }
     }
 
     @Test

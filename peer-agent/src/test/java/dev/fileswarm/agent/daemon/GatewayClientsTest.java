@@ -121,6 +121,14 @@ class GatewayClientsTest {
     }
 
     @Test
+    void theAgentOfOneCommandStartsNoGatewayForAnother() {
+        var options = TestGateway.onLoopback(1 << 20, TestGateway.PATIENT).toOptions();
+
+        assertThat(TreeAgents.failureOf(() -> agents.agent("ben").gateway().ensureRunning(options)))
+                .hasMessageContaining("would end with it");
+    }
+
+    @Test
     void namesAndReasonsAreInPlainHeaders() throws Exception {
         String version = "/artifacts/anna/model/v1/";
         try (TestGateway gateway = new TestGateway(agents.agent("anna"))) {

@@ -11,12 +11,12 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.daemon.Agent;
-import dev.fileswarm.agent.daemon.Gateways;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.localapi.LocalApi;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.GatewayService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -62,7 +62,9 @@ public abstract class AgentCommand extends Command {
             try (Agent agent = start(peer, ports, bind)) {
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndWait(agent, closed), "stop the agent"));
                 // Before the local API opens, so that a command which has started this agent finds the gateway.
-                if (gateway.isPresent()) startGateway(agent, gateway.get());
+                if (gateway.isPresent())
+                    reportGateway(gateway.get(), agent.gateway().start(gateway.get()));
+                agent.gateway().becomeLongLived();
                 try (LocalApi _ = OwnAgent.serve(agent, home())) {
                     if (UntilStopped.run(agent, () -> agent.awaitOnline(ANSWER_LIMIT))) serve(agent, peer);
                 }
@@ -75,8 +77,15 @@ public abstract class AgentCommand extends Command {
         return ExitStatus.OK;
     }
 
-    private void startGateway(Agent agent, GatewaySettings settings) throws IOException, AgentException {
-        Gateways.Address address = agent.gateway().start(settings);
+    /** Fails if an option was given that an agent takes only when it starts. */
+    protected final void requireNoStartOptions() throws IOException {
+        limits.requireNoAgent(home());
+        if (portRange == null) return;
+        throw CommandFailure.usage(
+                "the agent is already running, and keeps its ports", "omit --port-range, or first run: fileswarm stop");
+    }
+
+    protected final void reportGateway(GatewaySettings settings, GatewayService.Address address) {
         say("the gateway is at " + address.url() + "/");
         if (settings.needsToken()) output().note("clients need a link, or the token in " + address.tokenFile());
         if (settings.isOpen() && !settings.bind().isLoopbackAddress()) {

@@ -8,6 +8,8 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.gateway.GatewayFolder;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.GatewayService;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs the agent with its HTTP gateway. */
+/** Runs the agent with its HTTP gateway, or starts the gateway in the running agent. */
 @CommandLine.Command(
         name = "gateway",
         description = "Run the agent with an HTTP gateway, for clients without Fileswarm",
@@ -23,7 +25,8 @@ import picocli.CommandLine.Option;
             "",
             "Serves /files/NAME and /artifacts/OWNER/NAME/VERSION/PATH, and fetches what it lacks from the swarm. On any",
             "address other than loopback, clients need the token or a link. To have every agent of this home run the",
-            "gateway, set gateway-port in config.toml.",
+            "gateway, set gateway-port in config.toml. If the agent is already running, the command starts the gateway in it",
+            "and exits.",
             "",
             "Examples:",
             "  fileswarm gateway",
@@ -56,6 +59,17 @@ public final class GatewayCommand extends AgentCommand {
                     null,
                     BackgroundAgent.howToGetName(invocation()));
         }
-        return runAgent(null, null, Optional.of(settings));
+        Optional<AgentService> running = BackgroundAgent.running(home());
+        return running.isEmpty() ? runAgent(null, null, Optional.of(settings)) : startIn(running.get(), settings);
+    }
+
+    private ExitStatus startIn(AgentService agent, GatewaySettings settings) throws IOException, AgentException {
+        requireNoStartOptions();
+        GatewayService.Address address = agent.gateway().ensureRunning(settings.toOptions());
+        reportGateway(settings, address);
+        output().note("it runs in the agent that was already running, and stops with it; to start it with every agent,"
+                + " set gateway-port and the other options, such as gateway-trust, in config.toml");
+        output().result(Map.of("name", config().name().orElseThrow()));
+        return ExitStatus.OK;
     }
 }
