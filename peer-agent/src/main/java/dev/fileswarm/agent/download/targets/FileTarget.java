@@ -96,8 +96,12 @@ final class FileTarget implements JobTarget {
                 similar.copyTo(part, plan.wanted(), new HashingEvents(request.fileName(), job.cancellable(listener)));
                 transfers.library().announce(request.contentId());
             }
-            DownloadSummary summary = transfers.run(
-                    plan, part, new DownloadTarget.ToFile(request.destination().force()), job, listener);
+            boolean force = request.destination().force();
+            // A download that is to pause replaces nothing, even if no chunk is missing.
+            DownloadTarget end = force && request.options().pauseAtPercent() != null
+                    ? new DownloadTarget.InPlace()
+                    : new DownloadTarget.ToFile(force);
+            DownloadSummary summary = transfers.run(plan, part, end, job, listener);
             FetchReport report = FetchReports.of(part, summary, foundBytes);
             boolean isFinished = summary.end() instanceof DownloadEnd.Finished;
             if (isFinished) unfinished.finished(part, request.fileName());

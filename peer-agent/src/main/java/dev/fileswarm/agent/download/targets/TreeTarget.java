@@ -201,7 +201,8 @@ final class TreeTarget implements JobTarget {
                     job,
                     files.addTo(listener, part));
             FetchReport report = FetchReports.of(part, summary, foundBytes);
-            if (request.options().pauseAtPercent() != null && !part.isComplete()) return new JobResult(report, false);
+            if (request.options().pauseAtPercent() != null
+                    && (!part.isComplete() || request.destination().force())) return new JobResult(report, false);
             isPlacing = true;
             place(part, needed, arrival, update, job);
             return delivered(report, download, files, arrival.index());

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
 
@@ -37,8 +38,8 @@ final class ConfirmedFetch {
     FetchReport run(FetchRequest request, int percent) throws IOException, AgentException, InterruptedException {
         FetchReport part = agent.fetch(request.pausedAfter(percent), listener);
         command.output().progress("");
-        if (part.complete()) return part; // there was nothing left to ask about
-        int reached = (int) (100L * part.heldChunks() / part.chunks());
+        if (Path.of(part.file()).equals(request.target())) return part; // there was nothing left to ask about
+        int reached = part.complete() ? 100 : (int) (100L * part.heldChunks() / part.chunks());
         String question = request.fileName() + ": " + reached + " % downloaded, " + part.heldChunks() + " of "
                 + Count.of(part.chunks(), "chunk") + ". Continue? [y/N] ";
         String answer = command.surroundings()
