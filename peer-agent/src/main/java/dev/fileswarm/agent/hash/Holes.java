@@ -1,9 +1,8 @@
 package dev.fileswarm.agent.hash;
 
+import dev.fileswarm.agent.libc.Libc;
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
@@ -34,9 +33,8 @@ public final class Holes {
 
     /** Finds none on other systems than Linux, or if the file cannot be examined. */
     public static Holes of(Path file, long sizeBytes) {
-        boolean canSeek = "Linux".equals(System.getProperty("os.name"))
-                && file.getFileSystem().equals(FileSystems.getDefault());
-        return canSeek && sizeBytes >= MIN_FILE_BYTES ? new Holes(Libc.holesOf(file)) : NONE;
+        boolean canSeek = Libc.IS_LINUX && file.getFileSystem().equals(FileSystems.getDefault());
+        return canSeek && sizeBytes >= MIN_FILE_BYTES ? new Holes(Native.holesOf(file)) : NONE;
     }
 
     /** Whether the whole range lies in one hole. */
@@ -61,24 +59,17 @@ public final class Holes {
     }
 
     /** Linked on first use. Opens with {@code fopen}, since {@code open} is variadic. */
-    @SuppressWarnings("restricted")
-    private static final class Libc {
+    private static final class Native {
         private static final int SEEK_END = 2;
         private static final int SEEK_DATA = 3;
         private static final int SEEK_HOLE = 4;
 
         private static final MethodHandle FOPEN =
-                link("fopen", ValueLayout.ADDRESS, ValueLayout.ADDRESS, ValueLayout.ADDRESS);
-        private static final MethodHandle FILENO = link("fileno", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
-        private static final MethodHandle FCLOSE = link("fclose", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
-        private static final MethodHandle LSEEK =
-                link("lseek", ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
-
-        private static MethodHandle link(String name, ValueLayout result, ValueLayout... arguments) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(
-                    linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));
-        }
+                Libc.link("fopen", ValueLayout.ADDRESS, ValueLayout.ADDRESS, ValueLayout.ADDRESS);
+        private static final MethodHandle FILENO = Libc.link("fileno", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
+        private static final MethodHandle FCLOSE = Libc.link("fclose", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
+        private static final MethodHandle LSEEK = Libc.link(
+                "lseek", ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
 
         static NavigableMap<Long, Long> holesOf(Path file) {
             try (Arena arena = Arena.ofConfined()) {

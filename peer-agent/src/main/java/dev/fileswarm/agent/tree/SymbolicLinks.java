@@ -1,9 +1,8 @@
 package dev.fileswarm.agent.tree;
 
+import dev.fileswarm.agent.libc.Libc;
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.FileSystemException;
@@ -21,7 +20,7 @@ public final class SymbolicLinks {
         Path parsed = link.getFileSystem().getPath(target);
         if (parsed.toString().equals(target)) {
             Files.createSymbolicLink(link, parsed);
-        } else if (!Libc.symlink(target, link.toAbsolutePath().toString())) {
+        } else if (!Native.symlink(target, link.toAbsolutePath().toString())) {
             // The JDK's call fails for the same reason, and reports it as a typed exception.
             Files.delete(Files.createSymbolicLink(link, parsed));
             throw new FileSystemException(link.toString(), target, "the link could not be created");
@@ -29,12 +28,9 @@ public final class SymbolicLinks {
     }
 
     /** Loaded on first use, which most trees never cause. */
-    @SuppressWarnings("restricted")
-    private static final class Libc {
-        private static final MethodHandle SYMLINK = Linker.nativeLinker()
-                .downcallHandle(
-                        Linker.nativeLinker().defaultLookup().findOrThrow("symlink"),
-                        FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS));
+    private static final class Native {
+        private static final MethodHandle SYMLINK =
+                Libc.link("symlink", ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS);
 
         static boolean symlink(String target, String link) {
             try (Arena arena = Arena.ofConfined()) {

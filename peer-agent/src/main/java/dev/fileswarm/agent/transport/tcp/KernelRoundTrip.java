@@ -1,9 +1,7 @@
 package dev.fileswarm.agent.transport.tcp;
 
+import dev.fileswarm.agent.libc.Libc;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
@@ -107,28 +105,21 @@ final class KernelRoundTrip {
     }
 
     /** The C library's calls; made when the first connection is asked about. */
-    @SuppressWarnings("restricted") // it is allowed by the jar's manifest
     private static final class Netlink {
-        private static final MethodHandle SOCKET =
-                call("socket", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
+        private static final MethodHandle SOCKET = Libc.link(
+                "socket", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
         private static final MethodHandle SEND = transfer("send");
         private static final MethodHandle RECEIVE = transfer("recv");
-        private static final MethodHandle CLOSE = call("close", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
+        private static final MethodHandle CLOSE = Libc.link("close", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
 
         private static MethodHandle transfer(String name) {
-            return call(
+            return Libc.link(
                     name,
                     ValueLayout.JAVA_LONG,
                     ValueLayout.JAVA_INT,
                     ValueLayout.ADDRESS,
                     ValueLayout.JAVA_LONG,
                     ValueLayout.JAVA_INT);
-        }
-
-        private static MethodHandle call(String name, ValueLayout result, MemoryLayout... arguments) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(
-                    linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));
         }
 
         static ByteBuffer ask(ByteBuffer question) throws Throwable {
