@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tree.staging;
 
 import dev.fileswarm.agent.hash.ParallelTasks;
+import dev.fileswarm.agent.libc.Libc;
 import dev.fileswarm.agent.store.PlainFiles;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.PathFilter;
@@ -8,26 +9,32 @@ import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Pattern;
 
-/** Makes the files of a tree durable: with one {@code syncfs} on Linux, and elsewhere with parallel {@code fsync}s. */
+/** Makes the files of a tree durable: with one {@code syncfs} where that proves it, and otherwise with parallel {@code fsync}s. */
 public final class DiskSync {
     /** Up to this many entries are synced one by one, which does not wait for the writes of other programs. */
     private static final int FEW_ENTRIES = 32;
 
+    /** On others, such as FUSE, 9p and SMB, {@code syncfs} may succeed without reaching the disk. */
+    private static final Set<String> SYNCFS_TYPES =
+            Set.of("btrfs", "ext2", "ext3", "ext4", "f2fs", "nfs", "nfs4", "overlay", "tmpfs", "xfs", "zfs");
+
+    private static final Pattern KERNEL_BEFORE_5_8 = Pattern.compile("([0-4]\\.|5\\.[0-7](?![0-9])).*");
+
     private DiskSync() {}
 
     public static void sync(Path root, TreeIndex index, PathFilter filter) throws IOException {
-        boolean isLinux = "Linux".equals(System.getProperty("os.name"));
-        if (isLinux && index.entryCount() > FEW_ENTRIES && Libc.syncfs(root)) return;
-        // This also runs after a failed syncfs, whose error may be about another program's file.
+        if (Libc.IS_LINUX && index.entryCount() > FEW_ENTRIES && Native.syncfs(root) && provesDurability(root)) return;
+        // These are cheap after a syncfs that proves nothing. A failed one may be about another program's file.
         Iterator<TreeEntry> entries = filter.entriesOf(index).iterator();
         try {
             ParallelTasks.<TreeEntry>run("fsync", () -> entries.hasNext() ? entries.next() : null, () -> entry -> {
@@ -45,19 +52,28 @@ public final class DiskSync {
         if (!index.isSingleFile()) PlainFiles.forceFolder(root);
     }
 
-    /** Linked on first use. Opens with {@code opendir}, since {@code open} is variadic and its flags vary by processor. */
-    @SuppressWarnings("restricted")
-    private static final class Libc {
-        private static final MethodHandle OPENDIR = link("opendir", ValueLayout.ADDRESS, ValueLayout.ADDRESS);
-        private static final MethodHandle DIRFD = link("dirfd", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
-        private static final MethodHandle CLOSEDIR = link("closedir", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
-        private static final MethodHandle SYNCFS = link("syncfs", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
-
-        private static MethodHandle link(String name, ValueLayout result, ValueLayout argument) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(
-                    linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, argument));
+    static boolean provesDurability(Path folder) {
+        try {
+            return provesDurability(
+                    System.getProperty("os.version", "0.0"),
+                    Files.getFileStore(folder).type());
+        } catch (IOException e) {
+            return false; // the mount is not listed, as in a chroot
         }
+    }
+
+    /** Before Linux 5.8, {@code syncfs} does not report write errors. */
+    static boolean provesDurability(String kernelVersion, String fileSystemType) {
+        return SYNCFS_TYPES.contains(fileSystemType)
+                && !KERNEL_BEFORE_5_8.matcher(kernelVersion).matches();
+    }
+
+    /** Linked on first use. Opens with {@code opendir}, since {@code open} is variadic and its flags vary by processor. */
+    private static final class Native {
+        private static final MethodHandle OPENDIR = Libc.link("opendir", ValueLayout.ADDRESS, ValueLayout.ADDRESS);
+        private static final MethodHandle DIRFD = Libc.link("dirfd", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
+        private static final MethodHandle CLOSEDIR = Libc.link("closedir", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
+        private static final MethodHandle SYNCFS = Libc.link("syncfs", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
 
         /** Returns whether the file system of the folder was synced. */
         static boolean syncfs(Path folder) {
