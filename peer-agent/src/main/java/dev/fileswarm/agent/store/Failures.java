@@ -12,6 +12,9 @@ import java.nio.file.Path;
 
 /** Tells from what the operating system says which {@link StoreException} it is. */
 final class Failures {
+    /** The failed operation may have deleted its temporary files already. */
+    private static final int FEW_INODES = 16;
+
     private Failures() {}
 
     /** @param doing what failed, as "cannot ..." goes on, such as "write" */
@@ -37,13 +40,25 @@ final class Failures {
                     "check its owner and permissions, or choose another folder",
                     cause);
         }
-        if (isFull(said, path)) {
+        if (said.contains("No space left") && lacksInodes(path)) {
             return new StoreException(
                     StoreException.Kind.DISK_FULL,
                     path,
-                    what + "no space left on the disk",
-                    "free some space and try again",
+                    what + "no inodes are left on the disk, although it has free space",
+                    Inodes.ADVICE,
                     cause);
+        }
+        if (said.contains("quota exceeded")) {
+            return new StoreException(
+                    StoreException.Kind.DISK_FULL,
+                    path,
+                    what + "no space left in the disk quota, which may limit bytes or inodes",
+                    "free some space, or have the quota raised",
+                    cause);
+        }
+        if (isFull(said, path)) {
+            return new StoreException(
+                    StoreException.Kind.DISK_FULL, path, what + "no space left on the disk", "free some space", cause);
         }
         if (said.contains("File too large")) {
             return new StoreException(
@@ -83,7 +98,7 @@ final class Failures {
     }
 
     private static boolean isFull(String said, Path path) {
-        if (said.contains("No space left") || said.contains("quota exceeded") || said.contains("not enough space")) {
+        if (said.contains("No space left") || said.contains("not enough space")) {
             return true;
         }
         try {
@@ -94,8 +109,21 @@ final class Failures {
         }
     }
 
+    private static boolean lacksInodes(Path path) {
+        try {
+            return storeOf(path).getUsableSpace() > 0 && Inodes.free(existing(path)) < FEW_INODES;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private static FileStore storeOf(Path path) throws IOException {
-        return Files.getFileStore(
-                Files.exists(path) ? path : path.toAbsolutePath().getParent());
+        return Files.getFileStore(existing(path));
+    }
+
+    private static Path existing(Path path) {
+        Path found = path.toAbsolutePath();
+        while (!Files.exists(found) && found.getParent() != null) found = found.getParent();
+        return found;
     }
 }

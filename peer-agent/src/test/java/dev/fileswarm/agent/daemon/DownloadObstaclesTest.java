@@ -113,7 +113,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
                     .havingCause()
                     .isInstanceOfSatisfying(AgentException.class, full -> {
                         assertThat(full.code()).isEqualTo("disk-full");
-                        assertThat(full.advice()).isEqualTo("free some space and repeat the command");
+                        assertThat(full.advice()).isEqualTo("free some space");
                     });
         }
     }

@@ -65,7 +65,7 @@ final class FetchReports {
         };
         String advice = switch (failed.reason()) {
             case NO_SOURCE -> "see who has it: fileswarm search-file NAME";
-            case DISK_FULL -> "free some space and repeat the command" + (isKept ? "; the partial data is kept" : "");
+            case DISK_FULL -> failed.advice() + (isKept ? "; the partial data is kept" : "");
             default -> failed.advice();
         };
         return new AgentException(code, failed.message(), advice);

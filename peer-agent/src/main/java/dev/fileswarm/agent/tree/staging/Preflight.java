@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tree.staging;
 
 import dev.fileswarm.agent.store.Folders;
+import dev.fileswarm.agent.store.Inodes;
 import dev.fileswarm.agent.store.PlainFiles;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.store.Volume;
@@ -29,6 +30,7 @@ final class Preflight {
     static void check(TreeIndex index, PathFilter filter, StagingFolder staging) throws IOException {
         int roomForPath = MAX_PATH_BYTES - utf8Length(staging.content().toString()) - 1;
         long neededBytes = 0;
+        long neededInodes = 0;
         Volume volume = new Volume(staging.path());
         for (TreeEntry entry : filter.entriesOf(index)) {
             if (utf8Length(entry.path()) > roomForPath) throw pathTooLong(entry, staging);
@@ -41,9 +43,13 @@ final class Preflight {
                 case TreeEntry.Link _ -> 0;
             };
             neededBytes += Math.ceilDiv(sizeBytes, ALLOCATION_BYTES) * ALLOCATION_BYTES;
+            neededInodes++;
         }
         // The engine checks the room for what a resumed download still lacks.
-        if (!staging.isResumed()) PlainFiles.requireRoom(staging.parent(), neededBytes);
+        if (!staging.isResumed()) {
+            PlainFiles.requireRoom(staging.parent(), neededBytes);
+            Inodes.require(staging.parent(), neededInodes);
+        }
         requireDistinctNames(index, staging);
     }
 
