@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.store;
 
+import dev.fileswarm.agent.libc.Libc;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ public final class Permissions {
     private static final String MODE = "unix:mode";
     private static final int ACCESS = 0777;
     private static final int SET_ID_AND_STICKY = 07000;
+    private static final int SETGID = 02000;
     private static final int OWNER_READ_WRITE = 0600;
     private static final int OWNER_EXECUTE = 0100;
     private static final int GROUP = 0070;
@@ -68,7 +70,9 @@ public final class Permissions {
     /** Keeps the setgid bit that a folder has inherited. */
     static void set(Path path, int mode) throws IOException {
         int current = read(MODE, path);
-        if ((current & ACCESS) != mode) writeIfAllowed(MODE, path, (current & SET_ID_AND_STICKY) | mode);
+        if ((current & ACCESS) == mode) return;
+        if ((current & SETGID) != 0 && Libc.IS_LINUX && AccessAcl.set(path, mode)) return;
+        writeIfAllowed(MODE, path, (current & SET_ID_AND_STICKY) | mode);
     }
 
     static FileAttribute<?> attribute(int mode) {
