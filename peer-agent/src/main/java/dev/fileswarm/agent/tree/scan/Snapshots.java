@@ -14,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Iterator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +37,7 @@ public final class Snapshots {
     }
 
     /**
-     * Copies the tree. A failure leaves nothing at the destination.
+     * Copies the tree. After a failure, the caller deletes the destination.
      *
      * @param destination must not exist; it becomes a folder, or the file of a single-file tree
      * @param scanned the identities that the scan recorded
@@ -48,21 +47,15 @@ public final class Snapshots {
     public static void copy(
             TreeIndex index, Path source, Path destination, FileIdentityTable scanned, FileIdentityTable copied)
             throws IOException, InterruptedException {
-        new Snapshots(index, Source.resolve(source), destination, scanned, copied).copyOrRollBack();
+        new Snapshots(index, Source.resolve(source), destination, scanned, copied).copyAll();
     }
 
-    private void copyOrRollBack() throws IOException, InterruptedException {
+    private void copyAll() throws IOException, InterruptedException {
         if (Files.exists(destination, LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(destination.toString());
         }
         if (source.isFolder()) Files.createDirectory(destination);
-        boolean isComplete = false;
-        try {
-            ParallelTasks.<TreeEntry.File>run("snapshot", this::nextFile, () -> this::copyFile);
-            isComplete = true;
-        } finally {
-            if (!isComplete) deleteRecursively(destination);
-        }
+        ParallelTasks.<TreeEntry.File>run("snapshot", this::nextFile, () -> this::copyFile);
     }
 
     /** Creates the folders and links up to the next file. */
@@ -90,14 +83,5 @@ public final class Snapshots {
         }
         files.requireUnchanged(file);
         copied.put(file.number(), FileIdentity.of(copy));
-    }
-
-    private static void deleteRecursively(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> children = Files.list(path)) {
-                for (Iterator<Path> child = children.iterator(); child.hasNext(); ) deleteRecursively(child.next());
-            }
-        }
-        Files.deleteIfExists(path);
     }
 }

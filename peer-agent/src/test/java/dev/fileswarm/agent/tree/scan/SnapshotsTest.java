@@ -36,7 +36,6 @@ class SnapshotsTest extends ScanFixture {
         assertThatThrownBy(this::snapshot)
                 .isInstanceOf(ScanException.class)
                 .hasMessageContaining("a/edited\": it changed");
-        assertThat(folder.resolve("snapshot")).doesNotExist();
     }
 
     @Test
