@@ -24,7 +24,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockResponseBody;
 import okio.BufferedSink;
@@ -287,20 +285,18 @@ class OfferedFilesTest extends ProviderAndAgent {
         provider = open("provider");
         Path small = Files.writeString(folder.resolve("small.txt"), "small");
         List<String> told = new CopyOnWriteArrayList<>();
-        AgentListener slow = event -> {
+        AgentListener listener = event -> {
             if (event instanceof AgentEvent.Offered offered)
                 told.add("offered " + offered.share().name());
             if (event instanceof AgentEvent.Hashing hashing && hashing.file().equals("big.bin")) {
-                if (!told.contains("hashing"))
-                    LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
                 told.add("hashing");
             }
         };
 
         provider.offer(
-                new OfferRequest(List.of(small.toString(), bigFile().toString()), null, null, false, false), slow);
+                new OfferRequest(List.of(small.toString(), bigFile().toString()), null, null, false, false), listener);
 
-        assertThat(told.indexOf("offered small.txt")).isLessThan(told.lastIndexOf("hashing"));
+        assertThat(told).containsSubsequence("offered small.txt", "hashing", "offered big.bin");
     }
 
     /** Holes take no room on the disk. */
