@@ -278,7 +278,7 @@ public final class PartFile implements AutoCloseable {
     public void requireRoom(ChunkSet wanted) throws StoreException {
         ChunkSet missing = wanted.copy();
         missing.removeAll(held());
-        Path folder = names.target().getParent();
+        Path folder = names.data().getParent();
         try {
             long missingBytes = lengthOf(missing);
             long writtenBytes = missing.indexes()

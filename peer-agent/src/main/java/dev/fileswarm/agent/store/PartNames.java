@@ -27,9 +27,30 @@ record PartNames(Path target, Path data, Path map) {
         return withSuffix(folder, fileName, "." + content.shortForm() + DATA_SUFFIX);
     }
 
-    /** The body of a tree with one file has the content id of that file, so its staging folder needs another name. */
+    /**
+     * The body of a tree with one file has the content id of that file, so its staging folder needs another name. That folder
+     * lies beside the target or inside it, and stays where an earlier run has put it.
+     */
     static PartNames ofTree(Path folder, String fileName, ContentId body) throws StoreException {
-        return withSuffix(folder, fileName, "." + body.shortForm() + ".tree" + DATA_SUFFIX);
+        PartNames beside = withSuffix(folder, fileName, "." + body.shortForm() + ".tree" + DATA_SUFFIX);
+        Path target = beside.target;
+        if (!Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS) || Files.exists(beside.data)) return beside;
+        PartNames inside = new PartNames(
+                target, target.resolve(beside.data.getFileName()), target.resolve(beside.map.getFileName()));
+        return Files.exists(inside.data) || Files.exists(inside.map) || isBetterInside(target) ? inside : beside;
+    }
+
+    /** The files of an empty target inherit its group and ACL that way. A target in use is left alone if possible. */
+    private static boolean isBetterInside(Path target) {
+        Path parent = target.getParent();
+        try {
+            return Files.isWritable(target)
+                    && (!Files.isWritable(parent)
+                            || !Files.getAttribute(target, "unix:dev").equals(Files.getAttribute(parent, "unix:dev"))
+                            || Folders.isVacant(target));
+        } catch (IOException e) {
+            return false; // the download reports a target that it cannot read
+        }
     }
 
     /** Returns a random path for a short-lived test file. It looks like partial data, so that no scan shares it. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -20,8 +21,24 @@ public final class SmallDisk implements AutoCloseable {
 
     /** Skips the test, saying why, where nothing can be mounted. */
     public static SmallDisk mount(Path folder, int kib) throws Exception {
-        boolean isMounted = succeeds("mount", "-t", "tmpfs", "-o", "size=" + kib + "k", "tmpfs", folder.toString());
-        assumeTrue(isMounted, "skipped: mounting a small tmpfs needs root on Linux");
+        return mount(folder, "-t", "tmpfs", "-o", "size=" + kib + "k", "tmpfs");
+    }
+
+    /** With a limited number of inodes, of which the root takes one. */
+    public static SmallDisk mount(Path folder, int kib, int inodes) throws Exception {
+        return mount(folder, "-t", "tmpfs", "-o", "size=" + kib + "k,nr_inodes=" + inodes, "tmpfs");
+    }
+
+    /** Makes a folder appear at a second path, as a container's volume does. */
+    public static SmallDisk bind(Path source, Path folder) throws Exception {
+        return mount(folder, "--bind", source.toString());
+    }
+
+    private static SmallDisk mount(Path folder, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(arguments));
+        command.addFirst("mount");
+        command.addLast(folder.toString());
+        assumeTrue(succeeds(command.toArray(String[]::new)), "skipped: mounting needs root on Linux");
         return new SmallDisk(folder);
     }
 
@@ -36,6 +53,11 @@ public final class SmallDisk implements AutoCloseable {
 
     public void makeReadOnly() throws Exception {
         assumeTrue(succeeds("mount", "-o", "remount,ro", folder.toString()), "skipped: cannot remount read-only");
+    }
+
+    /** For a mount made by {@link #bind}. The disk behind it stays writable. */
+    public void makeViewReadOnly() throws Exception {
+        assumeTrue(succeeds("mount", "-o", "remount,bind,ro", folder.toString()), "skipped: cannot remount");
     }
 
     public void makeWritable() throws Exception {

@@ -48,9 +48,11 @@ final class ExistingTarget {
                 "move it away, or choose another name (-o NAME) or folder (--into DIR)");
     }
 
-    static void requireEqual(Path target, TreeDownload download, TreeIndex index, HashProgress progress)
+    /** @param mayLack whether entries of the tree may be missing */
+    static void requireEqual(
+            Path target, TreeDownload download, TreeIndex index, boolean mayLack, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
-        Optional<Difference> difference = firstDifference(target, download, index, progress);
+        Optional<Difference> difference = firstDifference(target, download, index, mayLack, progress);
         if (difference.isEmpty()) return;
         throw new AgentException(
                 ErrorCode.FILE_EXISTS,
@@ -62,14 +64,13 @@ final class ExistingTarget {
     }
 
     private static Optional<Difference> firstDifference(
-            Path target, TreeDownload download, TreeIndex index, HashProgress progress)
+            Path target, TreeDownload download, TreeIndex index, boolean mayLack, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
-
         if (!hasKindOf(index, target)) return Optional.of(new Difference(".", Difference.Kind.KIND));
-        ScanOptions options = TreePublisher.scanOptions(List.of(), LinkPolicy.KEEP_OUTSIDE);
+        ScanOptions options = TreePublisher.scanOptions(List.of("/lost+found/"), LinkPolicy.KEEP_OUTSIDE);
         try {
             FolderComparison.compare(index, target, download.filter(), options, progress, difference -> {
-                throw new Differs(difference);
+                if (!mayLack || difference.kind() != Difference.Kind.MISSING) throw new Differs(difference);
             });
             return Optional.empty();
         } catch (Differs e) {

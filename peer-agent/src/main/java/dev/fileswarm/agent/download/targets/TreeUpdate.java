@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.reuse.ReuseMap;
@@ -78,9 +79,15 @@ final class TreeUpdate implements AutoCloseable {
         former = recorded.filter(copy -> copy.index().isSingleFile() == index.isSingleFile())
                 .orElse(null);
         if (former == null && !force) {
-            ExistingTarget.requireEqual(target, download, index, progress);
-            isUpToDate = true;
-        } else if (hasRightKind) {
+            // An empty folder is filled file by file, so an interrupted run leaves a part of the tree in it.
+            boolean mayLack = hasRightKind
+                    && !index.isSingleFile()
+                    && (Folders.isVacant(target) || request.left().exists());
+            ExistingTarget.requireEqual(target, download, index, mayLack, progress);
+            isUpToDate = !mayLack;
+            if (isUpToDate) return;
+        }
+        if (hasRightKind) {
             if (former != null && !force) requireOneVersion(former.record());
             FormerVersion before = former == null ? null : former.asFormerVersion(download.id());
             plan = UpdatePlan.make(index, download.filter(), target, before, force, progress);

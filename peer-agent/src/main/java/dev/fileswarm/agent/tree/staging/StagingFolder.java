@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The folder {@code .NAME.ID8.tree.part} beside the target, which only its owner can enter. It holds:
+ * The folder {@code .NAME.ID8.tree.part} beside the target or inside it, which only its owner can enter. It holds:
  *
  * <pre>
  * selection      the tree id on the first line, then a line for each pattern
@@ -68,7 +68,7 @@ record StagingFolder(Path path, boolean isResumed) {
                 "remove it, or choose another name (-o NAME) or folder (--into DIR)");
     }
 
-    /** The folder that holds the staging folder and the target. */
+    /** The folder that holds the staging folder: the target or its parent. */
     Path parent() {
         return Objects.requireNonNull(path.getParent());
     }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -80,6 +81,29 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         return new CommandFailure(ExitStatus.USAGE, "name-refused", message, null, "choose another name for -o");
     }
 
+    /**
+     * The path to save to. A link under a name that the user has typed is followed. One under a name that another member
+     * has chosen is not, since that member could otherwise direct the download out of the folder.
+     */
+    Path locate(String fileName, boolean isTyped) {
+        Path path = folder.resolve(fileName);
+        if (isStdout || !isTyped || !Files.isSymbolicLink(path)) return path;
+        requireNoSpecialFile(path);
+        try {
+            // Unlike toRealPath, this obeys the kernel's rule against other users' links in folders such as /tmp.
+            Files.readAttributes(path, BasicFileAttributes.class);
+            Path real = path.toRealPath();
+            if (real.getParent() != null) return real;
+        } catch (IOException e) {
+            // reported below
+        }
+        throw CommandFailure.failed(
+                "file-exists",
+                "cannot save to " + path,
+                "it is a link whose target does not exist or cannot be used",
+                "create its target or mount that disk, or remove the link");
+    }
+
     /** Creates the folder if it is missing, and returns the request with the umask of this command. */
     FetchRequest prepare(FetchRequest request) throws StoreException {
         if (isStdout) return request;
@@ -89,7 +113,8 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         } catch (IOException e) {
             throw StoreException.of(e, "create", folder);
         }
-        return Umask.effectiveIn(folder).map(request::withUmask).orElse(request);
+        Path creatingIn = Files.isDirectory(request.target()) ? request.target() : request.folderPath();
+        return Umask.effectiveIn(creatingIn).map(request::withUmask).orElse(request);
     }
 
     /** A download is renamed to its target, which with {@code --force} would destroy {@code /dev/null}. */

@@ -19,6 +19,7 @@ import dev.fileswarm.agent.transfer.TransportChoice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -88,8 +89,8 @@ final class GetOptions {
     }
 
     /** Returns the request for an offered file. */
-    FetchRequest request(ContentId content, Path folder, String name) {
-        FetchTarget target = new FetchTarget(folder, name, force);
+    FetchRequest request(ContentId content, Path path) {
+        FetchTarget target = target(path);
         if (chunks == null) return new FetchRequest.File(content.toString(), target, fetchOptions());
         List<Integer> numbers = ChunkNumbers.parse(List.of(chunks), content).stream()
                 .map(ChunkIndex::value)
@@ -98,9 +99,13 @@ final class GetOptions {
     }
 
     /** Returns the request for a version of an artifact. */
-    FetchRequest request(ArtifactVersion version, Path folder, String name) {
+    FetchRequest request(ArtifactVersion version, Path path) {
         TreeRequest tree = TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks);
-        return new FetchRequest.Tree(version.body(), tree, new FetchTarget(folder, name, force), fetchOptions());
+        return new FetchRequest.Tree(version.body(), tree, target(path), fetchOptions());
+    }
+
+    private FetchTarget target(Path path) {
+        return new FetchTarget(Objects.requireNonNull(path.getParent()), String.valueOf(path.getFileName()), force);
     }
 
     private FetchOptions fetchOptions() {

@@ -19,6 +19,7 @@ import dev.fileswarm.agent.store.Spellings;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -101,7 +102,7 @@ final class Operands {
         }
         switch (meaning) {
             case ArtifactLookup.Meaning.File(ContentResolver.Found found) ->
-                addFile(text, found.content(), nameFor(text, found));
+                addFile(text, found.content(), nameFor(text, found), isByName(text, found));
             case ArtifactLookup.Meaning.Artifact(Reference reference) -> addArtifact(text, reference);
         }
     }
@@ -170,16 +171,21 @@ final class Operands {
         ContentId content = contents.size() == 1
                 ? contents.iterator().next()
                 : files.resolve(name, onlyPeer).content();
-        addFile(name, content, destination.name() != null ? destination.name() : requireSafe(name));
+        addFile(
+                name,
+                content,
+                destination.name() != null ? destination.name() : requireSafe(name),
+                /* isTyped= */ false);
     }
 
-    private void addFile(String text, ContentId content, String name) throws AgentException {
+    private void addFile(String text, ContentId content, String name, boolean isTyped) throws AgentException {
         if (!options.patterns.filter().selectsAll()) {
             throw CommandFailure.usage(
                     "--include and --exclude apply to artifacts, but " + text + " is an offered file",
                     "leave them out");
         }
-        FetchRequest request = options.request(content, destination.folder(), name);
+        FetchRequest request =
+                options.request(content, destination.locate(name, isTyped || destination.name() != null));
         wanted.add(_ -> request);
     }
 
@@ -192,7 +198,7 @@ final class Operands {
         requireOnlyPeer();
         String name =
                 Objects.requireNonNullElse(destination.name(), reference.name().value());
-        wanted.add(new Wanted.Artifact(
-                artifacts, reference, version -> options.request(version, destination.folder(), name)));
+        Path target = destination.locate(name, /* isTyped= */ true);
+        wanted.add(new Wanted.Artifact(artifacts, reference, version -> options.request(version, target)));
     }
 }
