@@ -142,7 +142,8 @@ final class ShellAgent implements AutoCloseable {
         lastWarning = text;
     }
 
-    private Optional<AgentService> agent() throws IOException, InterruptedException {
+    /** The running agent, which is started first if this shell may do so. */
+    Optional<AgentService> agent() throws IOException, InterruptedException {
         boolean mayStart;
         lock.lock();
         try {

@@ -39,7 +39,7 @@ final class ShellDownloads implements AutoCloseable {
     private final Map<Path, Boolean> running = new HashMap<>();
 
     /** All downloads at the last look; null before the first. Used by the thread. */
-    private Set<Path> listed;
+    private Map<Path, DownloadStatus> listed;
 
     private volatile boolean isVerbose;
 
@@ -90,8 +90,8 @@ final class ShellDownloads implements AutoCloseable {
             else if (running.containsKey(path(download))) ended(agent.get(), download, running.remove(path(download)));
             else if (ranBetweenLooks(download)) ended(agent.get(), download, isVerbose);
         }
-        listed = all.stream().map(ShellDownloads::path).collect(Collectors.toSet());
-        running.keySet().retainAll(listed);
+        listed = all.stream().collect(Collectors.toMap(ShellDownloads::path, download -> download, (_, last) -> last));
+        running.keySet().retainAll(listed.keySet());
         List<String> lines = all.stream()
                 .filter(download -> download.state().equals(DownloadStatus.RUNNING))
                 .limit(MAX_LINES)
@@ -101,9 +101,13 @@ final class ShellDownloads implements AutoCloseable {
     }
 
     private boolean ranBetweenLooks(DownloadStatus download) {
-        return listed != null
-                && !listed.contains(path(download))
-                && download.state().equals(DownloadStatus.FINISHED);
+        boolean hasEnded =
+                Set.of(DownloadStatus.FINISHED, DownloadStatus.FAILED).contains(download.state());
+        if (listed == null || !hasEnded) return false;
+        DownloadStatus before = listed.get(path(download));
+        return before == null
+                || !before.state().equals(download.state())
+                || !before.content().equals(download.content());
     }
 
     private void ended(AgentService agent, DownloadStatus download, boolean inFull) throws IOException, AgentException {

@@ -27,9 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The agent behind one shell, while other terminals use the same home. */
 @Timeout(240)
 class ShellAgentTest {
-    /** Within it a shell would have begun to start another agent, and an agent to end. */
-    private static final long LONG_ENOUGH_MILLIS = 1_500;
-
     @TempDir
     Path folder;
 
@@ -70,11 +67,12 @@ class ShellAgentTest {
         startAndFollow();
 
         assertThat(elsewhere.run("stop").out()).contains("stopped");
-        shell.want(true, true); // the prompt is there again
-        Thread.sleep(LONG_ENOUGH_MILLIS);
-
-        assertThat(elsewhere.agents()).isEmpty();
         Await.until(() -> shown().contains("the agent was stopped"));
+        shell.want(true, true); // the prompt is there again
+
+        Await.until(() -> elsewhere.agents().findAny().isEmpty());
+
+        assertThat(shell.agent()).isEmpty();
     }
 
     @Test
@@ -101,7 +99,7 @@ class ShellAgentTest {
         Thread others = Thread.ofVirtual().start(() -> elsewhere.run("peer", "anna"));
         Await.until(() -> elsewhere.run("status").out().contains("anna at"));
         shell.leave();
-        Thread.sleep(LONG_ENOUGH_MILLIS);
+        assertThat(BackgroundAgent.startedHere(invocation.home())).isEmpty();
         assertThat(elsewhere.run("status").out()).contains("anna at");
         elsewhere.run("stop");
         others.join();

@@ -21,8 +21,8 @@ class ShellDownloadsTest {
     private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
 
     @Test
-    void reports_a_download_that_ran_between_two_looks_but_none_from_before_the_first(@TempDir Path folder)
-            throws Exception {
+    void reports_a_download_that_finished_or_failed_between_two_looks_but_none_from_before_the_first(
+            @TempDir Path folder) throws Exception {
         AgentHomes homes = new AgentHomes(folder);
         try {
             CommandLineRunner anna = homes.online("anna");
@@ -35,11 +35,13 @@ class ShellDownloadsTest {
             transfer(folder.resolve("earlier.txt"), anna, ben);
             downloads.lookNow();
             transfer(folder.resolve("quick.txt"), anna, ben);
+            fail(folder.resolve("blocked.txt"), anna, ben);
             downloads.lookNow();
             downloads.lookNow();
 
             assertThat(shown.toString(StandardCharsets.UTF_8))
                     .containsOnlyOnce("quick.txt")
+                    .containsOnlyOnce("blocked.txt failed")
                     .doesNotContain("earlier.txt");
         } finally {
             homes.stop();
@@ -50,7 +52,24 @@ class ShellDownloadsTest {
         String name = file.getFileName().toString();
         AgentHomes.succeed(from, "offer", Files.writeString(file, name).toString());
         AgentHomes.succeed(to, "get", name, "--background");
+        awaitState(to, name, "finished");
+    }
+
+    /** The download has no source, and meanwhile a folder takes its name. */
+    private static void fail(Path file, CommandLineRunner from, CommandLineRunner to) throws Exception {
+        String name = file.getFileName().toString();
+        String id =
+                from.run("id", Files.writeString(file, name).toString()).out().split("\\s")[0];
+        Path target = file.resolveSibling("into").resolve(name);
+        AgentHomes.succeed(to, "get", id, "-o", target.toString(), "--background");
+        AgentHomes.succeed(to, "pause", name);
+        Files.createDirectory(target);
+        to.run("resume", name);
+        awaitState(to, name, "failed");
+    }
+
+    private static void awaitState(CommandLineRunner home, String name, String state) {
         Await.until(() ->
-                to.run("downloads").out().lines().anyMatch(line -> line.contains(name) && line.contains("finished")));
+                home.run("downloads").out().lines().anyMatch(line -> line.contains(name) && line.contains(state)));
     }
 }
