@@ -39,7 +39,7 @@ public final class SafeFileName {
 
     /**
      * A name that others are to see: something is seen of it, and it is what is seen. The tracker holds to the same:
-     * docs/file-name-vectors.txt. @return the name
+     * docs/internals/file-name-vectors.txt. @return the name
      */
     public static String offered(String name) throws StoreException {
         chosen(name);

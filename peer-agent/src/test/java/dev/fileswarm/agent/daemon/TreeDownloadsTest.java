@@ -268,7 +268,7 @@ class TreeDownloadsTest {
     @Test
     void a_background_download_is_refused_at_once_if_the_target_differs() throws Exception {
         ArtifactVersion version = push(sample());
-        Files.createDirectory(target);
+        Files.writeString(Files.createDirectory(target).resolve("mine"), "mine");
 
         assertThat(failureOf(() -> ben.downloads().begin(request(version, target)))
                         .code())

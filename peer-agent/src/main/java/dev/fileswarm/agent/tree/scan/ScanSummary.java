@@ -24,8 +24,4 @@ public record ScanSummary(
         PathSample likelySecrets,
         PathSample restricted,
         List<NameCollision> collisions,
-        boolean hasOutsideLinks) {
-    public ScanSummary {
-        restricted = restricted == null ? PathSample.NONE : restricted; // an agent of release 0.2 does not send it
-    }
-}
+        boolean hasOutsideLinks) {}

@@ -32,8 +32,6 @@ import dev.fileswarm.agent.tree.scan.ScanSummary;
 import dev.fileswarm.agent.tree.scan.TreeScanner;
 import dev.fileswarm.agent.tree.share.TreePublisher;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -41,7 +39,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -144,8 +141,6 @@ public final class PushCommand extends Command {
         if (dryRun) return list(request, options);
         limits.requireSense();
         limits.requireNoAgent(home());
-        // A running agent of release 0.2 does not refuse an empty push.
-        if (!allowEmpty && !hasData(source)) previewShrinkage(request, TreeScanner.dryRun(source, options, _ -> {}));
         PushReport report = push(this, request, limits);
         if (report.created()
                 && report.version().number() == 1
@@ -233,15 +228,6 @@ public final class PushCommand extends Command {
             return Optional.empty();
         }
         return Optional.ofNullable(ShrinkGuard.check(request, summary, current));
-    }
-
-    private static boolean hasData(Path source) throws IOException {
-        try (Stream<Path> files = Files.find(
-                source.toRealPath(), Integer.MAX_VALUE, (_, file) -> file.isRegularFile() && file.size() > 0)) {
-            return files.findAny().isPresent();
-        } catch (UncheckedIOException | AccessDeniedException e) {
-            return true; // the agent, which may run as another user, reports what it cannot read
-        }
     }
 
     private void print(ListedEntry entry) {

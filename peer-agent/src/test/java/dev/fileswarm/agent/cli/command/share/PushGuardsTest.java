@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
 import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,12 +79,11 @@ class PushGuardsTest {
     }
 
     @Test
-    void a_writer_is_refused_before_any_agent_is_asked() throws IOException {
-        CommandLineRunner ben = homes.registered("ben");
+    void a_writer_is_refused_too() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
         succeed(anna, "writers", name, "add", "ben");
 
         assertRefused(ben, "push", empty.toString(), "anna/" + name);
-        assertThat(ben.home().resolve(LocalApiAddress.FILE_NAME)).doesNotExist();
     }
 
     @Test

@@ -55,16 +55,13 @@ class ShellDownloadsTest {
         awaitState(to, name, "finished");
     }
 
-    /** The download has no source, and meanwhile a folder takes its name. */
+    /** The download fails because the file is not offered. */
     private static void fail(Path file, CommandLineRunner from, CommandLineRunner to) throws Exception {
         String name = file.getFileName().toString();
         String id =
                 from.run("id", Files.writeString(file, name).toString()).out().split("\\s")[0];
-        Path target = file.resolveSibling("into").resolve(name);
-        AgentHomes.succeed(to, "get", id, "-o", target.toString(), "--background");
-        AgentHomes.succeed(to, "pause", name);
-        Files.createDirectory(target);
-        to.run("resume", name);
+        String target = file.resolveSibling("into").resolve(name).toString();
+        AgentHomes.succeed(to, "get", id, "-o", target, "--background", "--give-up-after", "1");
         awaitState(to, name, "failed");
     }
 
