@@ -59,7 +59,7 @@ class ShellDownloadsTest {
     private static void fail(Path file, CommandLineRunner from, CommandLineRunner to) throws Exception {
         String name = file.getFileName().toString();
         String id =
-                from.run("id", Files.writeString(file, name).toString()).out().split("\\s")[0];
+                from.run("id", Files.writeString(file, name).toString()).out().split("\\s", 2)[0];
         String target = file.resolveSibling("into").resolve(name).toString();
         AgentHomes.succeed(to, "get", id, "-o", target, "--background", "--give-up-after", "1");
         awaitState(to, name, "failed");
