@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.hash;
 
+import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.Digest;
 import java.io.IOException;
@@ -76,6 +77,15 @@ public final class BlockHasher implements AutoCloseable {
                 hash(buffer.flip(), into, at);
             }
         }
+    }
+
+    /** Returns the hashes of a run of blocks, 32 bytes each. */
+    public static byte[] hashesOf(BlockReader reader, ChunkLayout layout, BlockRun run) throws IOException {
+        byte[] hashes = new byte[Math.multiplyExact(run.blockCount(), Digest.BYTES)];
+        try (BlockHasher hasher = borrow()) {
+            hasher.hash(reader, layout.offsetOf(run), layout.lengthOf(run), hashes);
+        }
+        return hashes;
     }
 
     Sha256 sha256() {

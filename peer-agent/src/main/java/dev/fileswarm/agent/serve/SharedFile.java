@@ -8,7 +8,6 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.transfer.ContentSource;
@@ -93,14 +92,8 @@ final class SharedFile implements ContentSource {
 
     @Override
     public byte[] blockHashes(ChunkIndex chunk, int first, int count) throws IOException {
-        BlockRun run = new BlockRun(chunk, first, count);
-        long lengthBytes = layout().lengthOf(run);
         requireUnchanged();
-        byte[] hashes = new byte[Math.multiplyExact(count, Digest.BYTES)];
-        try (BlockHasher hasher = BlockHasher.borrow()) {
-            hasher.hash(this::read, layout().offsetOf(run), lengthBytes, hashes);
-        }
-        return hashes;
+        return BlockHasher.hashesOf(this::read, layout(), new BlockRun(chunk, first, count));
     }
 
     @Override

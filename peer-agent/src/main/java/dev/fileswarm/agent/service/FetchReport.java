@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.model.ChunkLayout;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -61,6 +62,24 @@ public record FetchReport(
                 transports,
                 0,
                 0,
+                null);
+    }
+
+    /** The report of a target that already had the wanted chunks. */
+    public static FetchReport alreadyThere(FetchRequest request, int heldChunks, Integer lastByte) {
+        ChunkLayout layout = request.contentId().layout();
+        return new FetchReport(
+                request.content(),
+                request.target().toString(),
+                true,
+                heldChunks,
+                layout.chunkCount(),
+                layout.sizeBytes(),
+                0,
+                0,
+                0.001,
+                lastByte,
+                List.of(),
                 null);
     }
 

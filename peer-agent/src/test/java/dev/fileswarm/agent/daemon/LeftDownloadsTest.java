@@ -183,7 +183,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
 
         agent = open("agent");
 
-        assertThat(streams).isEmptyDirectory();
+        assertThat(left).doesNotExist();
     }
 
     private boolean isFailureTold() {

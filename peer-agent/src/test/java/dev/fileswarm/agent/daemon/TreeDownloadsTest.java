@@ -11,6 +11,7 @@ import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PushRequest;
@@ -429,6 +430,21 @@ class TreeDownloadsTest {
                 failureOf(() -> ben.stream(request(version, target), OutputStream.nullOutputStream(), NOBODY));
 
         assertThat(failure.code()).isEqualTo("invalid-index");
+    }
+
+    @Test
+    void an_open_index_that_is_damaged_or_deleted_in_the_cache_is_fetched_again() throws Exception {
+        ArtifactVersion version = push(sample());
+        Path index = Path.of(ben.trees().index(version, FetchOptions.DEFAULT, NOBODY));
+        byte[] intact = Files.readAllBytes(index);
+
+        Files.write(index, new byte[intact.length - 1]);
+        ben.trees().index(version, FetchOptions.DEFAULT, NOBODY);
+        assertThat(index).hasBinaryContent(intact);
+
+        Files.delete(index);
+        ben.fetch(request(version, target), NOBODY);
+        assertOnlyTheTargetEqualsTheSource();
     }
 
     @Test

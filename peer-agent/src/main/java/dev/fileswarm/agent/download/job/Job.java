@@ -3,7 +3,7 @@ package dev.fileswarm.agent.download.job;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.download.engine.RunningDownload;
 import dev.fileswarm.agent.download.targets.JobResult;
-import dev.fileswarm.agent.download.targets.PartialData;
+import dev.fileswarm.agent.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
@@ -96,7 +96,7 @@ final class Job {
     static Job restore(JobRecord stored) {
         JobState state = stored.state();
         String problem = stored.problem();
-        if (state != JobState.FINISHED && stored.hasData() && !PartialData.isPresent(stored.request())) {
+        if (state != JobState.FINISHED && stored.hasData() && !UnfinishedFiles.isThere(stored.request())) {
             state = state == JobState.QUEUED ? JobState.AWAITING_DISK : JobState.FAILED;
             problem = "the partial data is missing: it was deleted, or its disk is not mounted";
         }

@@ -73,7 +73,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         this.table = new JobTable(new JobStore(catalogue));
         this.targets = targets;
         this.formerFiles = formerFiles;
-        this.recovery = new JobRecovery(table, request -> targets.of(request).partialData());
+        this.recovery = new JobRecovery(table, targets::servePartialData);
         this.line = line;
         this.seededFiles = seededFiles;
         this.notices = notices;
@@ -145,7 +145,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     /** Waits for the job of another caller. Returns empty if that job ended unfinished, so that this caller takes over. */
     private Optional<FetchReport> join(Job job, Patience idleTimeout, AgentListener listener)
             throws AgentException, InterruptedException {
-        targets.of(job.request()).partialData().prioritize();
+        targets.unfinished().awaited(job.request());
         listener.on(new AgentEvent.Note(job.request().fileName() + " is already being downloaded; waiting for it"));
         while (!job.awaitWorkerExit(PROGRESS_INTERVAL)) {
             RunningDownload engine = job.snapshot().engine();
@@ -185,15 +185,18 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         targets.validate(request);
         targets.of(request).requireAvailable();
         Job job = table.add(request, Job.Origin.BACKGROUND);
-        Thread.ofVirtual().name("fetch " + request.fileName()).start(() -> runInBackground(job, admission));
+        // A file that makes progress has passed its checks. A tree is checked after its index has arrived.
+        AgentListener listener = request instanceof FetchRequest.Tree ? _ -> {} : _ -> admission.admit();
+        FetchHandle.start(request.fileName(), listener, events -> {
+            runInBackground(job, admission, events);
+            return job;
+        });
         return job;
     }
 
-    private void runInBackground(Job job, Admission admission) {
+    private void runInBackground(Job job, Admission admission, AgentListener listener) {
         String name = job.request().fileName();
         try {
-            // A file that makes progress has passed its checks. A tree is checked after its index has arrived.
-            AgentListener listener = job.request() instanceof FetchRequest.Tree ? _ -> {} : _ -> admission.admit();
             worker(job, admission::admit).run(listener);
         } catch (AgentException e) {
             log.info("the download of {} stopped: {}", name, e.getMessage());
@@ -216,7 +219,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     }
 
     private JobWorker worker(Job job, Runnable onEngineStart) {
-        return new JobWorker(job, targets.of(job.request()), table, formerFiles, onEngineStart);
+        return new JobWorker(job, targets, table, formerFiles, onEngineStart);
     }
 
     @Override
@@ -289,8 +292,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
                 job.cancel();
                 if (!awaitWorkerExit(job, WORKER_EXIT_TIMEOUT)) throw JobErrors.stillRunning(job.request());
                 table.remove(job);
-                if (job.state() != JobState.FINISHED)
-                    targets.of(job.request()).partialData().abandon(delete);
+                if (job.state() != JobState.FINISHED) targets.unfinished().giveUp(job.request(), delete);
                 if (delete) formerFiles.delete(job.request(), _ -> {});
             }
             if (names.isEmpty()) table.resetDropped();
@@ -325,7 +327,6 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     }
 
     private DownloadStatus status(Job job) {
-        return JobReports.status(
-                job.snapshot(), () -> targets.of(job.request()).partialData().receivedBytes());
+        return JobReports.status(job.snapshot(), () -> targets.unfinished().receivedBytes(job.request()));
     }
 }

@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.download.job;
 
-import dev.fileswarm.agent.download.targets.PartialData;
+import dev.fileswarm.agent.download.targets.UnfinishedFiles;
+import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.FetchRequest;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,12 +17,12 @@ final class JobRecovery {
     private static final Logger log = LoggerFactory.getLogger(JobRecovery.class);
 
     private final JobTable table;
-    private final Function<FetchRequest, PartialData> partialData;
+    private final BiConsumer<FetchRequest, AgentListener> server;
     private final DiskRetries backoff = new DiskRetries();
 
-    JobRecovery(JobTable table, Function<FetchRequest, PartialData> partialData) {
+    JobRecovery(JobTable table, BiConsumer<FetchRequest, AgentListener> server) {
         this.table = table;
-        this.partialData = partialData;
+        this.server = server;
     }
 
     /**
@@ -37,7 +38,7 @@ final class JobRecovery {
     private void serve(FetchRequest request) {
         if (!table.isWanted(request)) return;
         try {
-            partialData.apply(request).serve(_ -> {
+            server.accept(request, _ -> {
                 if (!table.isLongLived()) throw new CancellationException("it has to be verified first");
                 if (!table.isWanted(request)) throw new CancellationException("its job has ended");
             });
@@ -52,7 +53,7 @@ final class JobRecovery {
         for (Job job : table.all()) {
             FetchRequest request = job.request();
             boolean isDue = awaitsDisk(job)
-                    && partialData.apply(request).exists()
+                    && UnfinishedFiles.isLeft(request)
                     && backoff.isDue(request.target(), System.nanoTime());
             // A look at a network folder can take minutes, in which the user may pause or cancel the job.
             if (isDue && awaitsDisk(job)) restart.accept(job);

@@ -4,8 +4,8 @@ import dev.fileswarm.agent.download.engine.RunningDownload;
 import dev.fileswarm.agent.download.targets.FormerFiles;
 import dev.fileswarm.agent.download.targets.JobControl;
 import dev.fileswarm.agent.download.targets.JobResult;
-import dev.fileswarm.agent.download.targets.JobTarget;
-import dev.fileswarm.agent.download.targets.PartialData;
+import dev.fileswarm.agent.download.targets.JobTargets;
+import dev.fileswarm.agent.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.DiskProblems;
@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class JobWorker implements JobControl {
     private final Job job;
-    private final JobTarget target;
+    private final JobTargets targets;
     private final JobTable table;
     private final FormerFiles formerFiles;
     private final Runnable onEngineStart;
 
-    JobWorker(Job job, JobTarget target, JobTable table, FormerFiles formerFiles, Runnable onEngineStart) {
+    JobWorker(Job job, JobTargets targets, JobTable table, FormerFiles formerFiles, Runnable onEngineStart) {
         this.job = job;
-        this.target = target;
+        this.targets = targets;
         this.table = table;
         this.formerFiles = formerFiles;
         this.onEngineStart = onEngineStart;
@@ -54,7 +54,7 @@ final class JobWorker implements JobControl {
     private JobResult download(AgentListener listener) throws AgentException, IOException, InterruptedException {
         try {
             if (!job.isForeground()) recordDisplaced();
-            JobResult result = target.download(this, listener);
+            JobResult result = targets.of(job.request()).download(this, listener);
             if (result.isFinished()) formerFiles.delete(job.request(), listener);
             return result;
         } catch (StoreException e) {
@@ -66,9 +66,10 @@ final class JobWorker implements JobControl {
 
     private void end(JobOutcome outcome) {
         try {
-            PartialData data = target.partialData();
-            if (outcome instanceof JobOutcome.Failed failed && failed.isDiskFailure()) data.closeAfterDiskFailure();
-            if (!job.hasData() && data.receivedBytes() > 0) job.setHasData(true);
+            UnfinishedFiles unfinished = targets.unfinished();
+            if (outcome instanceof JobOutcome.Failed failed && failed.isDiskFailure())
+                unfinished.closeFailed(job.request());
+            if (!job.hasData() && unfinished.receivedBytes(job.request()) > 0) job.setHasData(true);
         } finally {
             try {
                 table.end(job, outcome);

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.download.job;
 
-import dev.fileswarm.agent.download.targets.PartialData;
+import dev.fileswarm.agent.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.DownloadStatus;
@@ -65,6 +65,6 @@ public final class StoredDownloads {
     private static DownloadStatus status(Job job) {
         String waitingFor = job.state() == JobState.QUEUED ? QUEUED : null;
         return JobReports.idleStatus(
-                job.snapshot(), () -> PartialData.receivedBytesWithoutAgent(job.request()), waitingFor);
+                job.snapshot(), () -> UnfinishedFiles.receivedBytesOfClosed(job.request()), waitingFor);
     }
 }

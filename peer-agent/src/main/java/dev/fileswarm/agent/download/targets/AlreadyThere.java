@@ -14,7 +14,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,7 +40,8 @@ final class AlreadyThere {
         if (!isPlausible(request) || !isWanted(request, listener)) return Optional.empty();
         request.left().forgetMap();
         listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
-        return Optional.of(report(request));
+        return Optional.of(FetchReport.alreadyThere(
+                request, request.contentId().layout().chunkCount(), lastByte(request.target())));
     }
 
     private static boolean isWanted(FetchRequest request, AgentListener listener)
@@ -55,24 +55,6 @@ final class AlreadyThere {
         } catch (FileChangingException e) {
             return false;
         }
-    }
-
-    private static FetchReport report(FetchRequest request) throws IOException {
-        ContentId content = request.contentId();
-        int chunks = content.layout().chunkCount();
-        return new FetchReport(
-                request.content(),
-                request.target().toString(),
-                true,
-                chunks,
-                chunks,
-                content.sizeBytes(),
-                0,
-                0,
-                0.001,
-                lastByte(request.target()),
-                List.of(),
-                null);
     }
 
     private static Integer lastByte(Path target) throws IOException {

@@ -42,11 +42,6 @@ final class FileTarget implements JobTarget {
     }
 
     @Override
-    public PartialData partialData() {
-        return new PartialData(request, unfinished);
-    }
-
-    @Override
     public JobResult download(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         try (ContentQueue.Turn _ = transfers.reserve(request, job, listener)) {

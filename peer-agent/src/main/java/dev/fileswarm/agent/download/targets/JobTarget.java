@@ -18,7 +18,4 @@ public interface JobTarget {
      * @throws java.util.concurrent.CancellationException if {@link JobControl#requireWanted} threw it
      */
     JobResult download(JobControl job, AgentListener listener) throws AgentException, IOException, InterruptedException;
-
-    /** What has arrived while the target is unfinished. */
-    PartialData partialData();
 }

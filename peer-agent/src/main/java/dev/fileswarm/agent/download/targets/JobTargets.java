@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
@@ -8,25 +9,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** Chooses the {@link JobTarget} for a request. Thread-safe. */
 @NullMarked
-public final class JobTargets {
-    private final UnfinishedFiles unfinished;
-    private final Transfers transfers;
-    private final TreeIndexes indexes;
-    private final TreeSeeder seeder;
-    private final HeldTrees heldTrees;
-
-    public JobTargets(
-            UnfinishedFiles unfinished,
-            Transfers transfers,
-            TreeIndexes indexes,
-            TreeSeeder seeder,
-            HeldTrees heldTrees) {
-        this.unfinished = unfinished;
-        this.transfers = transfers;
-        this.indexes = indexes;
-        this.seeder = seeder;
-        this.heldTrees = heldTrees;
-    }
+public record JobTargets(
+        UnfinishedFiles unfinished, Transfers transfers, TreeIndexes indexes, TreeSeeder seeder, HeldTrees heldTrees) {
 
     /** Fails if the request is malformed. */
     public void validate(FetchRequest request) throws AgentException {
@@ -37,7 +21,19 @@ public final class JobTargets {
     /** Returns the target of a valid request, without touching the disk. */
     public JobTarget of(FetchRequest request) {
         return request instanceof FetchRequest.Tree tree
-                ? new TreeTarget(tree, unfinished, transfers, indexes, seeder, heldTrees)
+                ? new TreeTarget(tree, this)
                 : new FileTarget(request, unfinished, transfers);
+    }
+
+    /**
+     * Opens and serves the partial data of an earlier run, unless it is open.
+     *
+     * @param verification hears the progress if the data has to be verified, and may cancel that
+     */
+    public void servePartialData(FetchRequest request, AgentListener verification) {
+        PartOpener opener = request instanceof FetchRequest.Tree tree
+                ? new StagingOpener(tree, indexes, null)
+                : PartOpener.ofFile(request);
+        unfinished.serveAgain(request, opener, verification);
     }
 }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeProblems;
+import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.tree.InvalidIndexException;
 import dev.fileswarm.agent.tree.TarOutput;
@@ -21,20 +22,29 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Downloads to an output stream. Such a download is no job: it is not listed, and it ends with its caller. Thread-safe. */
 @NullMarked
 public final class StreamDownloads {
+    private static final Logger log = LoggerFactory.getLogger(StreamDownloads.class);
+
     private final Transfers transfers;
     private final TreeIndexes indexes;
-    private final StreamFolder buffers;
+    private final Path buffers;
     private final AtomicInteger running = new AtomicInteger();
 
-    /** @param folder holds chunks until they have been written out; emptied now */
+    /** @param folder holds chunks until they have been written out; deleted now */
     public StreamDownloads(Transfers transfers, TreeIndexes indexes, Path folder) {
         this.transfers = transfers;
         this.indexes = indexes;
-        this.buffers = StreamFolder.emptied(folder);
+        this.buffers = folder;
+        try {
+            Folders.deleteRecursively(folder);
+        } catch (IOException e) {
+            log.warn("cannot delete leftover stream data in {}: {}", folder, e.toString());
+        }
     }
 
     public int countRunning() {
@@ -92,7 +102,7 @@ public final class StreamDownloads {
             throws AgentException, IOException, InterruptedException {
         DownloadPlan plan = Plans.of(request.options(), request.contentId()).chunks(wanted);
         ContentQueue.Purpose purpose = new ContentQueue.Purpose.Streaming("a stream");
-        Path folder = buffers.next();
+        Path folder = Files.createTempDirectory(Files.createDirectories(buffers), "stream");
         try (ContentQueue.Turn _ =
                 transfers.reserve(plan.content(), purpose, request.options(), JobControl.NONE, listener)) {
             PartFile part = PartFile.open(folder, "stream", plan.content());

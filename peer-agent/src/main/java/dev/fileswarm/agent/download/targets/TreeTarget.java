@@ -54,19 +54,13 @@ final class TreeTarget implements JobTarget {
     /** Of the index and the cut list. */
     private final AtomicLong metadataWireBytes = new AtomicLong();
 
-    TreeTarget(
-            FetchRequest.Tree request,
-            UnfinishedFiles unfinished,
-            Transfers transfers,
-            TreeIndexes indexes,
-            TreeSeeder seeder,
-            HeldTrees heldTrees) {
+    TreeTarget(FetchRequest.Tree request, JobTargets targets) {
         this.request = request;
-        this.unfinished = unfinished;
-        this.transfers = transfers;
-        this.indexes = indexes;
-        this.seeder = seeder;
-        this.heldTrees = heldTrees;
+        this.unfinished = targets.unfinished();
+        this.transfers = targets.transfers();
+        this.indexes = targets.indexes();
+        this.seeder = targets.seeder();
+        this.heldTrees = targets.heldTrees();
     }
 
     /** Whether an existing target is in the way is known only once the index is here. */
@@ -77,11 +71,6 @@ final class TreeTarget implements JobTarget {
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         }
-    }
-
-    @Override
-    public PartialData partialData() {
-        return new PartialData(request, unfinished, new StagingOpener(request, indexes, null));
     }
 
     @Override
@@ -109,7 +98,7 @@ final class TreeTarget implements JobTarget {
             if (result.isFinished()) update.edited().ifPresent(edited -> listener.on(keptEdits(edited)));
             return result;
         } catch (InvalidIndexException e) {
-            partialData().abandon(true);
+            unfinished.giveUp(request, true);
             job.opened(0); // nothing is left to resume
             throw TreeProblems.of(e, download.tree().reference());
         } catch (AgentException e) {
@@ -136,25 +125,13 @@ final class TreeTarget implements JobTarget {
     private JobResult adopt(TreeDownload download, TreeSeeder.Arrival arrival, JobControl job, AgentListener listener)
             throws IOException, InterruptedException {
         job.opened(request.contentId().sizeBytes());
-        partialData().abandon(true);
+        unfinished.giveUp(request, true);
         request.left().forgetMap();
         if (arrival.present().selectsAll()) seeder.adopt(arrival, hashing(job, listener));
         listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
         TreeIndex index = arrival.index();
         ChunkSet chunks = download.filter().chunksOf(index);
-        FetchReport report = new FetchReport(
-                request.content(),
-                request.target().toString(),
-                true,
-                chunks.size(),
-                chunks.chunkCount(),
-                index.body().sizeBytes(),
-                0,
-                0,
-                0.001,
-                null,
-                List.of(),
-                null);
+        FetchReport report = FetchReport.alreadyThere(request, chunks.size(), null);
         return delivered(
                 report.withSavings(download.filter().bytesOf(index), 0),
                 download,

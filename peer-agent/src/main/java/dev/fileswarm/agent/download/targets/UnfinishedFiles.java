@@ -62,7 +62,7 @@ public final class UnfinishedFiles implements AutoCloseable {
     }
 
     /** Whether an earlier run left anything, be it such that it cannot be opened. */
-    static boolean isLeft(FetchRequest request) {
+    public static boolean isLeft(FetchRequest request) {
         try {
             return request.left().exists();
         } catch (StoreException e) {
@@ -86,14 +86,14 @@ public final class UnfinishedFiles implements AutoCloseable {
     }
 
     /** What is here of a download that nobody runs. */
-    synchronized long receivedBytes(FetchRequest request) {
+    public synchronized long receivedBytes(FetchRequest request) {
         Key key = Key.of(request);
         if (open.containsKey(key)) return open.get(key).receivedBytes();
         return opening.containsKey(key) ? opening.get(key).receivedBytes() : receivedBytesOfClosed(request);
     }
 
     /** Only where no unfinished file is open in this process; 0 for one that cannot be read, which its next run will tell of. */
-    static long receivedBytesOfClosed(FetchRequest request) {
+    public static long receivedBytesOfClosed(FetchRequest request) {
         try {
             return request.left().receivedBytes();
         } catch (StoreException e) {
@@ -103,7 +103,7 @@ public final class UnfinishedFiles implements AutoCloseable {
     }
 
     /** Somebody waits for a download that another thread is at. */
-    synchronized void awaited(FetchRequest request) {
+    public synchronized void awaited(FetchRequest request) {
         FileOpening others = opening.get(Key.of(request));
         if (others != null) others.awaited();
     }
@@ -132,7 +132,7 @@ public final class UnfinishedFiles implements AutoCloseable {
     }
 
     /** Whether anything is where the download has its file, finished or not. */
-    static boolean isThere(FetchRequest request) {
+    public static boolean isThere(FetchRequest request) {
         return isLeft(request) || Files.exists(request.target());
     }
 
@@ -201,7 +201,7 @@ public final class UnfinishedFiles implements AutoCloseable {
     }
 
     /** Closes the file of a download whose disk failed: once that is back, what was opened before may lead nowhere, and look the same. */
-    void closeFailed(FetchRequest request) {
+    public void closeFailed(FetchRequest request) {
         PartFile part;
         synchronized (this) {
             part = open.get(Key.of(request));
@@ -219,7 +219,7 @@ public final class UnfinishedFiles implements AutoCloseable {
      *
      * @param delete whether what came is deleted
      */
-    void giveUp(FetchRequest request, boolean delete) throws StoreException {
+    public void giveUp(FetchRequest request, boolean delete) throws StoreException {
         giveUp(Key.of(request), delete);
     }
 

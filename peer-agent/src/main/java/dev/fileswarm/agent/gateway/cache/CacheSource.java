@@ -5,7 +5,6 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.transfer.ContentSource;
 import java.io.IOException;
@@ -38,17 +37,9 @@ record CacheSource(ChunkCache cache, ContentFolder files) implements ContentSour
 
     @Override
     public byte[] blockHashes(ChunkIndex chunk, int first, int count) throws IOException {
-        BlockRun run = new BlockRun(chunk, first, count);
-        byte[] hashes = new byte[Math.multiplyExact(count, Digest.BYTES)];
-        try (ChunkCache.Pin pin = pin(chunk);
-                BlockHasher hasher = BlockHasher.borrow()) {
-            hasher.hash(
-                    pin::read,
-                    content().layout().offsetOf(run),
-                    content().layout().lengthOf(run),
-                    hashes);
+        try (ChunkCache.Pin pin = pin(chunk)) {
+            return BlockHasher.hashesOf(pin::read, content().layout(), new BlockRun(chunk, first, count));
         }
-        return hashes;
     }
 
     @Override

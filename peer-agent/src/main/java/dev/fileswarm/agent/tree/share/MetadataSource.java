@@ -11,7 +11,6 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.transfer.ContentSource;
@@ -65,16 +64,7 @@ public final class MetadataSource implements ContentSource {
 
     @Override
     public byte[] blockHashes(ChunkIndex chunk, int first, int count) throws IOException {
-        BlockRun run = new BlockRun(chunk, first, count);
-        byte[] hashes = new byte[count * Digest.BYTES];
-        try (BlockHasher hasher = BlockHasher.borrow()) {
-            hasher.hash(
-                    this::readAt,
-                    content.layout().offsetOf(run),
-                    content.layout().lengthOf(run),
-                    hashes);
-        }
-        return hashes;
+        return BlockHasher.hashesOf(this::readAt, content.layout(), new BlockRun(chunk, first, count));
     }
 
     /** Computed for the first request, which also proves that the file is intact. */

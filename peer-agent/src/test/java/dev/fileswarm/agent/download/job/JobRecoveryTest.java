@@ -2,7 +2,7 @@ package dev.fileswarm.agent.download.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.download.targets.PartialData;
+import dev.fileswarm.agent.download.targets.JobTargets;
 import dev.fileswarm.agent.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
@@ -36,7 +36,8 @@ class JobRecoveryTest {
                 UnfinishedFiles unfinished = new UnfinishedFiles(heard.library, files)) {
             catalogue.download(new DownloadEntry(HUGE, folder, "huge", DownloadEntry.State.PAUSED));
             JobTable table = new JobTable(new JobStore(catalogue));
-            JobRecovery recovery = new JobRecovery(table, request -> new PartialData(request, unfinished));
+            JobRecovery recovery =
+                    new JobRecovery(table, new JobTargets(unfinished, null, null, null, null)::servePartialData);
             table.restore();
             try {
                 recovery.servePartialData(); // returns at once
