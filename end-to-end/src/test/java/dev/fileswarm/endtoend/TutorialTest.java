@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs every command that docs/tutorial.md shows behind a machine's prompt. The shared tracker stands in for Anna's. */
 @ExtendWith(SharedTracker.class)
 class TutorialTest {
-    private static final Path PAGE =
-            Path.of(System.getProperty("fileswarm.launcher")).resolveSibling("docs/tutorial.md");
+    private static final Path PAGE = Fileswarm.CHECKOUT.resolve("docs/tutorial.md");
+    private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
     private static final Pattern STEP = Pattern.compile("(?m)^([\\w-]+)\\$ (.+)\n((?:(?![\\w-]+\\$ |```).+\n)*)");
 
     /** A command and the lines that it prints among others, where {@code ...} stands for any text. */
@@ -41,19 +41,30 @@ class TutorialTest {
 
         try (Network network = Network.join(tracker, folder)) {
             for (Step step : steps) {
-                // The launcher is appended to the command line, and so becomes the shell's $0.
-                String script = "fileswarm() { \"$0\" \"$@\"; }; exec 2>&1; cd \"$WORK\"; " + step.command();
-                String printed = Fileswarm.at(folder.resolve(step.machine()))
-                        .with("WORK", network.folder(step.machine() + "-work").toString())
-                        .through("bash", "-ec", script)
-                        .run()
-                        .expect(step.status())
-                        .out();
+                String userHome = network.folder(step.machine() + "-files").toString();
+                Fileswarm.Result result =
+                        run(step.command(), userHome, Fileswarm.inProcess(folder.resolve(step.machine())));
+                String printed = result.expect(step.status()).out() + result.err();
 
                 step.linePatterns()
                         .forEach(line -> assertThat(printed).as(step.command()).containsPattern(line));
             }
         }
+    }
+
+    private static Fileswarm.Result run(String command, String userHome, Fileswarm fileswarm) {
+        if (!command.startsWith("fileswarm "))
+            return fileswarm
+                    .with("HOME", userHome)
+                    .through("bash", "-ec", command)
+                    .run();
+        return fileswarm.run(WORD.matcher(command)
+                .results()
+                .skip(1)
+                .takeWhile(word -> !word.group().equals("#"))
+                .map(word ->
+                        word.group(1) != null ? word.group(1) : word.group().replace("~", userHome))
+                .toArray(String[]::new));
     }
 
     /** With the tracker's address, and with names that no other class registers there. */
