@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
@@ -44,7 +46,7 @@ final class LintJava {
 
     private LintJava() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
         Path root = Path.of(args[0]).toRealPath();
         Path module = Path.of(args[1]).toRealPath();
         Exemptions exemptions = Exemptions.of(root);
@@ -55,9 +57,11 @@ final class LintJava {
 
         Path output = Files.createDirectories(module.resolve("target/lint-classes"));
         String nullAway = nullAwayOptions(javaFiles(root, module, exemptions.exempt()));
+        // A compilation uses one processor, and neither reads the output of the other.
+        FutureTask<Boolean> testsPass = new FutureTask<>(() -> compile(tests, TEST_CHECKS + " " + nullAway, output));
+        Thread.ofPlatform().start(testsPass);
         boolean mainPasses = compile(main, MAIN_CHECKS + " " + nullAway, output);
-        boolean testsPass = compile(tests, TEST_CHECKS + " " + nullAway, output);
-        if (!mainPasses || !testsPass) System.exit(1);
+        if (!testsPass.get() || !mainPasses) System.exit(1);
         System.out.printf("No findings in %d main and %d test files%n", main.size(), tests.size());
     }
 
