@@ -28,7 +28,7 @@ class SelectionPropertyTest {
     private static final long MIB = 1 << 20;
 
     private static Stream<Long> seeds() {
-        return Stream.iterate(1L, seed -> seed + 1).limit(60);
+        return Stream.iterate(1L, seed -> seed + 1).limit(Boolean.getBoolean("fileswarm.test.long") ? 60 : 15);
     }
 
     @ParameterizedTest
