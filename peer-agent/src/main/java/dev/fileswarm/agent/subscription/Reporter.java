@@ -1,12 +1,14 @@
 package dev.fileswarm.agent.subscription;
 
+import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SubscriberReport;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +25,7 @@ final class Reporter {
     private static final Duration RESEND_INTERVAL = Duration.ofMinutes(1);
 
     private final SubscriptionClient tracker;
+    private final Artifacts artifacts;
     private final Followers followers;
     private final TrackerLoop loop;
     private final AtomicBoolean mustResend = new AtomicBoolean();
@@ -32,9 +35,10 @@ final class Reporter {
     private long resentNanos = System.nanoTime();
 
     /** Takes the semaphore that the followers release when a state has changed. */
-    Reporter(SubscriptionClient tracker, Followers followers, Semaphore changes) {
+    Reporter(SubscriptionClient tracker, Artifacts artifacts, Followers followers, Semaphore changes) {
         this.loop = new TrackerLoop("report subscriptions", PROGRESS_INTERVAL, changes, this::report);
         this.tracker = tracker;
+        this.artifacts = artifacts;
         this.followers = followers;
     }
 
@@ -48,14 +52,13 @@ final class Reporter {
         loop.wake();
     }
 
-    private void report() throws TrackerException {
+    private void report() throws IOException {
         if (mustResend.getAndSet(false) || System.nanoTime() - resentNanos > RESEND_INTERVAL.toNanos()) {
             sent = Set.of();
             resentNanos = System.nanoTime();
         }
-        Set<SubscriberReport> reports = followers.all().stream()
-                .flatMap(follower -> reportOf(follower).stream())
-                .collect(Collectors.toSet());
+        Set<SubscriberReport> reports = new HashSet<>();
+        for (Follower follower : followers.all()) reportOf(follower).ifPresent(reports::add);
         List<SubscriberReport> changed =
                 reports.stream().filter(report -> !sent.contains(report)).toList();
         // A request that fails may still have arrived, so the earlier reports that it replaces no longer count as sent.
@@ -64,11 +67,14 @@ final class Reporter {
         sent = reports;
     }
 
-    private static Optional<SubscriberReport> reportOf(Follower follower) {
+    /** A tracker that was restored from a backup learns from a refusal which version numbers it has forgotten. */
+    private Optional<SubscriberReport> reportOf(Follower follower) throws IOException {
         FollowerStatus.Snapshot status = follower.status().snapshot();
         Assignment refused = status.refused();
-        if (refused != null)
-            return Optional.of(reportOf(follower, refused.move().counter(), refused.attempt(), status.progress()));
+        if (refused != null) {
+            return Optional.of(reportOf(follower, refused.move().counter(), refused.attempt(), status.progress())
+                    .withHighestVersion(artifacts.highestNumber(follower.reference())));
+        }
         return Optional.ofNullable(status.goal())
                 .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), status.progress()));
     }

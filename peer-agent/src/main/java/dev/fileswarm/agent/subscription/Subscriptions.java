@@ -76,7 +76,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         Semaphore changes = new Semaphore(0);
         this.followers = new Followers(new Follower.Context(
                 trees, artifacts, known, new Semaphore(MAX_DOWNLOADS, /* fair= */ true), notices, changes::release));
-        this.reporter = new Reporter(tracker, followers, changes);
+        this.reporter = new Reporter(tracker, artifacts, followers, changes);
         this.sync = new TrackerSync(tracker, artifacts, followers, reporter, notices);
     }
 

@@ -69,6 +69,7 @@ class SubscriberTrustTest extends SubscriberFixture {
         tracker.release(APP);
 
         assertRefused("this machine has seen a later move to v2");
+        assertThat(tracker.lastReport()).containsEntry("highestVersion", 2);
     }
 
     @Test
