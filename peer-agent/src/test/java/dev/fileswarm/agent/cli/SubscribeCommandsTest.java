@@ -152,6 +152,22 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void subscriptions_and_doctor_name_what_retention_has_left() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+        AgentHomes.succeed(ben, "subscribe", "anna/app", "--into", "srv", "--keep", "1", "--wait");
+        Files.writeString(into.resolve("current/notes"), "mine");
+        Files.writeString(folder.resolve("anna/app/name"), "two");
+        AgentHomes.succeed(anna, "push", "app");
+        homes.tracker().assignments.release("anna/app");
+
+        Path left = into.resolve("versions/v1");
+        Await.until(() -> ben.run("subscriptions").err().contains("kept " + left + " (4 B"));
+        assertThat(ben.run("subscriptions", "--json").out())
+                .contains("\"leftovers\":[{\"folder\":\"" + left + "\",\"bytes\":4,\"inUse\":false");
+        assertThat(ben.run("doctor").out()).contains(left + " is left over, with 4 B");
+    }
+
+    @Test
     void a_mistyped_name_or_tag_gets_a_hint() throws IOException {
         CommandLineRunner ben = homes.online("ben");
 

@@ -57,6 +57,9 @@ final class Examination {
         boolean isSignedIn = findings.getLast().isFine();
         look("ports", () -> new Reachability(invocation, settings(), isSignedIn ? tracker[0] : null).check());
         look("disk", this::disk);
+        SubscriptionHealth subscriptions = SubscriptionHealth.of(home);
+        findings.addAll(subscriptions.obstacles());
+        findings.addAll(subscriptions.leftovers());
         return findings;
     }
 

@@ -1,0 +1,59 @@
+package dev.fileswarm.agent.cli.command.agent;
+
+import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** What {@code status} and {@code doctor} say about subscriptions. None of it changes their exit status. */
+@NullMarked
+record SubscriptionHealth(List<SubscriptionStatus> statuses) {
+    private static final String ABOUT = "subscribe";
+
+    /** Asks the running agent. Without one there is nothing to say. */
+    static SubscriptionHealth of(Home home) {
+        try {
+            Optional<AgentService> agent = BackgroundAgent.running(home);
+            return new SubscriptionHealth(
+                    agent.isEmpty() ? List.of() : agent.get().subscriptions().list());
+        } catch (AgentException | IOException e) {
+            return new SubscriptionHealth(List.of()); // an agent of another release, or one that has just ended
+        }
+    }
+
+    /** The subscriptions that have failed, or that wait although they know their version. */
+    List<Finding> obstacles() {
+        List<Finding> findings = new ArrayList<>();
+        for (SubscriptionStatus status : statuses) {
+            State state = status.progress().state();
+            String reason = status.progress().reason();
+            boolean isStuck = state == State.FAILED || (state == State.WAITING && status.wantedVersion() != null);
+            if (!isStuck || reason == null) continue;
+            String found = "the subscription to " + status.artifact()
+                    + (state == State.FAILED ? " has failed" : " is waiting");
+            findings.add(Finding.caution(ABOUT, found, reason, "fileswarm subscriptions"));
+        }
+        return findings;
+    }
+
+    /** The old versions that stay until the user deletes them. */
+    List<Finding> leftovers() {
+        return statuses.stream()
+                .flatMap(status -> status.leftovers().stream())
+                .filter(left -> !left.inUse())
+                .map(left -> Finding.caution(
+                        ABOUT,
+                        left.folder() + " is left over, with " + Sizes.of(left.bytes()),
+                        left.reason(),
+                        "save what you need from it, and delete it"))
+                .toList();
+    }
+}
