@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Puts failures into the words that a subscriber reports. */
 final class Reasons {
@@ -15,14 +16,22 @@ final class Reasons {
 
     static String of(Exception failure) {
         return switch (failure) {
-            case AgentException known -> known.getMessage() + (known.advice().isEmpty() ? "" : "; " + known.advice());
+            case AgentException known -> join(known.getMessage(), known.advice());
+            case StoreException disk -> join(disk.problem(), disk.advice());
             case FileSystemException disk ->
-                String.valueOf(StoreException.of(disk, "use", Path.of(String.valueOf(disk.getFile())))
-                        .getMessage());
+                of(StoreException.of(disk, "use", Path.of(String.valueOf(disk.getFile()))));
             case UncheckedIOException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
             case IOException other when other.getMessage() != null -> other.getMessage();
             default -> failure.toString();
         };
+    }
+
+    /** A subscriber has run no command that it could repeat. */
+    private static String join(@Nullable String problem, String advice) {
+        return problem
+                + (advice.isEmpty() || advice.contains("the command") || advice.contains("same command")
+                        ? ""
+                        : "; " + advice);
     }
 
     static String lostState(Subscription subscription) {
