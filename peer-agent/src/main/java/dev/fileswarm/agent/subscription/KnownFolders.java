@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -24,8 +24,8 @@ final class KnownFolders {
 
     private final Path file;
 
-    @GuardedBy("this")
-    private final Set<String> folders = new TreeSet<>();
+    /** Changed under the lock of this object. It is read without, so that a hung disk blocks only its own subscription. */
+    private final Set<String> folders = new ConcurrentSkipListSet<>();
 
     KnownFolders(Path home) {
         this.file = home.resolve("subscribed-folders.json");
@@ -37,12 +37,12 @@ final class KnownFolders {
         }
     }
 
-    synchronized boolean hasLostState(Subscription subscription) {
+    boolean hasLostState(Subscription subscription) {
         return folders.contains(subscription.folder()) && !Files.isDirectory(marker(subscription));
     }
 
     /** Sets the folder up, unless it is known. */
-    synchronized void remember(Subscription subscription) {
+    void remember(Subscription subscription) {
         if (!folders.contains(subscription.folder())) setUp(subscription);
     }
 
