@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.service.Limits;
@@ -9,6 +10,7 @@ import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
 import dev.fileswarm.agent.store.SmallDisk;
 import dev.fileswarm.agent.tree.TestTree;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,6 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions on disks that are missing or full, and old versions that cannot simply be deleted. */
 class SubscriberDisksTest extends SubscriberFixture {
+    private interface Filling {
+        void run() throws IOException;
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {APP, "anna/*"})
     void an_empty_mount_point_stays_empty_until_the_disk_returns(String pattern) throws Exception {
@@ -49,16 +55,35 @@ class SubscriberDisksTest extends SubscriberFixture {
     @Test
     void a_rollback_and_its_hook_work_on_a_full_disk() throws Exception {
         try (SmallDisk _ = SmallDisk.mount(Files.createDirectory(into), 8 << 10)) {
-            rollBackWhenFull(into);
+            rollBackAfter(() -> SmallDisk.fill(into.resolve("filler")));
         }
     }
 
-    private void rollBackWhenFull(Path disk) throws Exception {
+    @Test
+    void a_rollback_works_when_the_home_is_on_the_full_disk_too() throws Exception {
+        Path home = Files.createDirectories(agents.home("ben"));
+        try (SmallDisk _ = SmallDisk.mount(home, 16 << 10)) {
+            into = home.resolve("srv");
+            rollBackAfter(() -> SmallDisk.fill(home.resolve("filler")));
+        }
+    }
+
+    @Test
+    void a_rollback_works_without_free_inodes() throws Exception {
+        try (SmallDisk _ = SmallDisk.mount(Files.createDirectory(into), 8 << 10, 100)) {
+            rollBackAfter(() -> assertThatThrownBy(() -> {
+                        while (true) Files.createTempFile(into, "log", "");
+                    })
+                    .hasMessageContaining("No space left"));
+        }
+    }
+
+    private void rollBackAfter(Filling fillDisk) throws Exception {
         try {
             subscribe(2, "echo restarting");
             rollOut("one");
             rollOut("two");
-            SmallDisk.fill(disk.resolve("filler"));
+            fillDisk.run();
 
             agents.agent("anna").trees().tag(APP + ":v1", "latest");
             tracker.release(APP);

@@ -8,10 +8,14 @@ import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.tree.TestTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchService;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a subscription does about files that were deleted, edited or protected on its machine. */
@@ -43,6 +47,21 @@ class SubscriberRepairsTest extends SubscriberFixture {
         await(State.LIVE, 1);
         assertThat(TestTree.describe(version(1))).isEqualTo(TestTree.describe(source));
         assertThat(hookRuns()).containsExactly("v1");
+    }
+
+    @Test
+    @Tag("long")
+    void a_deleted_file_is_restored_without_any_command() throws Exception {
+        subscribe(2, null);
+        rollOut("one");
+        Path file = into.resolve("current/weights");
+        try (WatchService watcher = into.getFileSystem().newWatchService()) {
+            version(1).register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
+            Files.delete(file);
+
+            assertThat(watcher.poll(2, TimeUnit.MINUTES)).isNotNull();
+        }
+        assertThat(file).hasSameBinaryContentAs(source.resolve("weights"));
     }
 
     @Test

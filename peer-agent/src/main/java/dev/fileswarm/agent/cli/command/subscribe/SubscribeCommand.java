@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "DIR/current links to the live version, and is switched by one rename. OWNER/* follows all of an owner's artifacts,"
-                    + " each in its own subfolder. Subscribing again changes the options, and retries after a failure.",
+                    + " each in its own subfolder. Subscribing again changes the options, checks the files, and retries after a failure.",
             "",
             "The hook gets FILESWARM_ARTIFACT, FILESWARM_TAG, FILESWARM_VERSION, FILESWARM_PREVIOUS_VERSION and FILESWARM_PATH."
                     + " If it fails, the former version is restored.",
