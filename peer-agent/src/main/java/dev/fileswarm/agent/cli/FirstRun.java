@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.text.Printable;
+import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class FirstRun {
     /** Whether the failure is one that a name would mend, and a person is there to give one, who has not logged out. */
     boolean canMend(Exception failure) throws IOException {
         return failure instanceof CommandFailure known
-                && known.code().equals("not-signed-in")
+                && known.code().equals(ProblemCode.NOT_SIGNED_IN)
                 && surroundings.answers().isPerson()
                 && !options.json
                 && !SignedOut.is(new Invocation(surroundings, options));

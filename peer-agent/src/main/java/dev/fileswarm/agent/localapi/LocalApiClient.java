@@ -59,6 +59,10 @@ public final class LocalApiClient {
             if (method.isDefault()) return InvocationHandler.invokeDefault(proxy, method, arguments);
             Call call = new Call(method);
             if (call.returnsService()) return service(method.getReturnType());
+            if (address.revision() != LocalApiAddress.REVISION && !call.isStable()) {
+                throw StreamFormat.otherVersion(
+                        address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release");
+            }
             try {
                 return exchange(call, arguments);
             } catch (IOException e) {

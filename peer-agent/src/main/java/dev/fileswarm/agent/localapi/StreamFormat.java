@@ -120,7 +120,7 @@ final class StreamFormat {
         return new AgentException(
                 ErrorCode.OTHER_VERSION,
                 "the running agent is of another version (" + what + ")",
-                "run \"fileswarm stop\", then repeat the command");
+                "restart it and repeat the command: \"fileswarm service restart\" for a service, otherwise \"fileswarm stop\"");
     }
 
     private static Object readParts(DataInputStream in, Type resultType, Events events, OutputStream data)

@@ -97,7 +97,8 @@ final class OfferBatch {
         } catch (TrackerException e) {
             if (Thread.currentThread().isInterrupted()) return; // whoever asked has gone, and all of it is taken back
             if (e instanceof TrackerProblemException problem && isFinal(problem)) {
-                for (Hashed hashed : waiting) refuse(hashed.entry().path(), problem.code(), problem.getMessage());
+                TrackerProblemException cause = standing.causeOf(problem);
+                for (Hashed hashed : waiting) refuse(hashed.entry().path(), cause.code(), cause.getMessage());
             } else {
                 for (Hashed hashed : waiting) tell(hashed, false, true);
             }

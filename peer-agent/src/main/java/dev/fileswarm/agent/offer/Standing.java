@@ -58,6 +58,11 @@ public final class Standing implements PresenceListener {
         return refusal != null;
     }
 
+    /** Returns the tracker's refusal of this peer, such as a ban, if that is why a call had no valid token. */
+    TrackerProblemException causeOf(TrackerProblemException problem) {
+        return problem.isTokenEnded() && refusal instanceof TrackerProblemException cause ? cause : problem;
+    }
+
     /** Waits until the tracker has answered for the first time, or could not be reached. @return why it refuses, or null */
     public TrackerException awaitFirstAnswer(Duration longest) throws InterruptedException {
         firstAnswer.await(longest.toMillis(), TimeUnit.MILLISECONDS);

@@ -46,9 +46,7 @@ public interface AgentService {
     void askFirst(String address) throws AgentException, IOException;
 
     /** Names and searches at the tracker. */
-    default LookupService lookups() {
-        throw new UnsupportedOperationException("lookups");
-    }
+    LookupService lookups();
 
     /** Downloads that run, are paused, or came to their end. */
     DownloadsService downloads();

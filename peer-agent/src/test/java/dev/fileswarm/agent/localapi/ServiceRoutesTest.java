@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -245,6 +246,32 @@ class ServiceRoutesTest {
             assertThat(Stream.of(method.getParameterTypes()).filter(Call::isListener))
                     .hasSizeLessThan(2);
         });
+    }
+
+    /** The server refuses unknown fields, and Jackson writes one for each getter. */
+    @Test
+    void no_request_has_a_derived_field() {
+        Stream<Method> getters = calls(AgentService.class)
+                .flatMap(call -> Stream.of(call.method().getParameterTypes()))
+                .flatMap(ServiceRoutesTest::records)
+                .flatMap(type -> Stream.of(type.getMethods()).filter(method -> isDerivedGetter(type, method)));
+
+        assertThat(getters).isEmpty();
+    }
+
+    private static Stream<Class<?>> records(Class<?> type) {
+        if (type.isSealed()) return Stream.of(type.getPermittedSubclasses()).flatMap(ServiceRoutesTest::records);
+        if (!type.isRecord()) return Stream.empty();
+        return Stream.concat(
+                Stream.of(type), Stream.of(type.getRecordComponents()).flatMap(part -> records(part.getType())));
+    }
+
+    private static boolean isDerivedGetter(Class<?> type, Method method) {
+        return method.getName().matches("(is|get)(?!Class$)[A-Z].*")
+                && method.getParameterCount() == 0
+                && !method.isAnnotationPresent(JsonIgnore.class)
+                && Stream.of(type.getRecordComponents())
+                        .noneMatch(part -> part.getAccessor().equals(method));
     }
 
     static Stream<Call> calls(Class<?> service) {

@@ -11,8 +11,8 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.ResolvedVersion;
-import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds artifacts for commands, and decides whether an argument means an offered file or an artifact. */
 @NullMarked
 public final class ArtifactLookup {
-    private static final int MAX_OWNERS = 3;
-
     /** What an argument names. */
     public sealed interface Meaning {
         record File(ContentResolver.Found found) implements Meaning {}
@@ -110,9 +108,12 @@ public final class ArtifactLookup {
     }
 
     /** Suggests an artifact where no offered file has a similar name. */
-    private CommandFailure withSimilarArtifact(CommandFailure notFound, Reference reference) {
-        if (!ContentResolver.SEARCH_ADVICE.equals(notFound.whatToTry())) return notFound;
-        return finder().suggestArtifact(reference)
+    private CommandFailure withSimilarArtifact(CommandFailure notFound, Reference reference) throws IOException {
+        if (!LookupService.SEARCH_ADVICE.equals(notFound.whatToTry())) return notFound;
+        return invocation
+                .member()
+                .lookups()
+                .run(lookups -> lookups.suggestArtifact(reference.toString()))
                 .map(advice -> new CommandFailure(
                         notFound.status(), notFound.code(), notFound.getMessage(), notFound.why(), advice))
                 .orElse(notFound);
@@ -143,27 +144,8 @@ public final class ArtifactLookup {
                         + " pushes under that full name");
     }
 
-    /** The artifacts with the name of a reference. Empty if the tracker cannot tell, as one without artifacts cannot. */
     private List<String> named(Reference reference) throws IOException {
-        try {
-            return invocation
-                    .member()
-                    .read(tracker -> tracker.artifacts().list(null, null, reference.name(), null, MAX_OWNERS))
-                    .items()
-                    .stream()
-                    .map(artifact -> artifact.owner() + "/" + artifact.name())
-                    .toList();
-        } catch (TrackerException e) {
-            return List.of();
-        }
-    }
-
-    /** The latest versions of the matching artifacts, for display: their signatures are not checked. */
-    public List<ArtifactVersion> search(@Nullable String words, @Nullable PeerName owner, int limit)
-            throws IOException {
-        return invocation.member().read(tracker -> tracker.artifacts().latest(words, owner, limit)).stream()
-                .map(ArtifactVersion::of)
-                .toList();
+        return invocation.member().lookups().run(lookups -> lookups.namesakes(reference.toString()));
     }
 
     /** Resolves a reference through an agent, which verifies the owner's signature. */

@@ -5,14 +5,17 @@ import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.daemon.HomeLock;
+import dev.fileswarm.agent.localapi.AgentEndedException;
 import dev.fileswarm.agent.localapi.LocalApiAddress;
 import dev.fileswarm.agent.localapi.LocalApiClient;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.tracker.ProblemCode;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The agent of a home that runs as a process of its own: finds it, or starts it. */
@@ -53,6 +57,12 @@ public final class BackgroundAgent {
         return LocalApiAddress.read(home.agentFile()).map(address -> new LocalApiClient(address).agent());
     }
 
+    /** The running agent, which is restarted first if it is of an earlier release and can be. */
+    static Optional<AgentService> current(Invocation invocation) throws IOException, InterruptedException {
+        AgentUpgrade.restartIfOutdated(invocation);
+        return running(invocation.home());
+    }
+
     /** The running agent, or one started now, which is told. */
     public static AgentService runningOrStarted(Invocation invocation) throws IOException, InterruptedException {
         return runningOrStarted(invocation, LimitOptions.NONE);
@@ -64,7 +74,7 @@ public final class BackgroundAgent {
         ReentrantLock starting = STARTING.computeIfAbsent(invocation.home().folder(), _ -> new ReentrantLock());
         starting.lockInterruptibly();
         try {
-            Optional<AgentService> running = running(invocation.home());
+            Optional<AgentService> running = current(invocation);
             if (running.isPresent()) return running.get();
             String name = invocation.config().name().orElseThrow(() -> noName(invocation));
             SignedOut.refuse(invocation);
@@ -76,7 +86,8 @@ public final class BackgroundAgent {
                         null,
                         "sudo systemctl start " + service.get());
             }
-            return start(invocation, name, limits);
+            invocation.startedAgent();
+            return start(invocation, arguments(invocation, name, limits), process -> STARTED.add(process.pid()));
         } finally {
             starting.unlock();
         }
@@ -89,9 +100,14 @@ public final class BackgroundAgent {
                 .map(address -> new LocalApiClient(address).agent());
     }
 
+    /** Whether a call failed because its agent has exited. */
+    public static boolean hasEnded(IOException failure) {
+        return failure instanceof AgentEndedException || failure instanceof ConnectException;
+    }
+
     static CommandFailure noName(Invocation invocation) {
         return CommandFailure.notAllowed(
-                "not-signed-in", "you are not registered at a tracker yet", null, howToGetName(invocation));
+                ProblemCode.NOT_SIGNED_IN, "you are not registered at a tracker yet", null, howToGetName(invocation));
     }
 
     public static String howToGetName(Invocation invocation) {
@@ -106,7 +122,7 @@ public final class BackgroundAgent {
     /** Starts one that serves as soon as this process's own has ended, and does not wait for it. */
     static void startToFollow(Invocation invocation, PeerName self, LimitOptions limits) throws IOException {
         if (service(invocation).isPresent()) return;
-        launch(invocation, self.value(), limits);
+        launch(invocation, arguments(invocation, self.value(), limits));
         tellStarted(invocation, self.value());
     }
 
@@ -122,10 +138,10 @@ public final class BackgroundAgent {
                 .note("started the agent of " + name + " in the background; stop it with \"fileswarm stop\"");
     }
 
-    private static Process launch(Invocation invocation, String name, LimitOptions limits) throws IOException {
+    private static Process launch(Invocation invocation, List<String> arguments) throws IOException {
         Home home = invocation.home();
         PrivateFiles.createFolder(home.logFolder());
-        ProcessBuilder builder = new ProcessBuilder(commandLine(invocation, name, limits));
+        ProcessBuilder builder = new ProcessBuilder(commandLine(invocation, arguments));
         builder.environment().putAll(invocation.surroundings().environment());
         builder.environment()
                 .merge(JAVA_OPTIONS, LOG_MORE, (given, more) -> more + " " + given); // what was given counts
@@ -136,13 +152,14 @@ public final class BackgroundAgent {
                 .start();
     }
 
-    private static AgentService start(Invocation invocation, String name, LimitOptions limits)
+    /** @param arguments {@code peer NAME} and its options */
+    static AgentService start(Invocation invocation, List<String> arguments, Consumer<Process> started)
             throws IOException, InterruptedException {
         Home home = invocation.home();
         Path log = home.agentLog();
         long loggedBytes = Files.exists(log) ? Files.size(log) : 0;
-        Process process = launch(invocation, name, limits);
-        STARTED.add(process.pid());
+        Process process = launch(invocation, arguments);
+        started.accept(process);
         long startNanos = System.nanoTime();
         boolean isOthers = false;
         boolean isTold = false;
@@ -154,7 +171,7 @@ public final class BackgroundAgent {
             boolean alive = isOthers || process.isAlive();
             Optional<AgentService> running = running(home);
             if (running.isPresent()) {
-                tellStarted(invocation, name);
+                tellStarted(invocation, arguments.get(1));
                 return running.get();
             }
             if (!alive && HomeLock.isHeld(home.folder()))
@@ -179,7 +196,7 @@ public final class BackgroundAgent {
     }
 
     /** The agent must outlive the command and its terminal, so it gets a session of its own where that can be had. */
-    private static List<String> commandLine(Invocation invocation, String name, LimitOptions limits) {
+    private static List<String> commandLine(Invocation invocation, List<String> arguments) {
         List<String> line = new ArrayList<>(Detached.PREFIX);
         String launcher = System.getProperty("fileswarm.launcher");
         if (launcher != null) {
@@ -189,7 +206,12 @@ public final class BackgroundAgent {
             Class<?> main = invocation.surroundings().program().mainClass();
             line.addAll(List.of(LOG_MORE, "-cp", absoluteClassPath(), main.getName()));
         }
-        line.addAll(List.of("peer", name));
+        line.addAll(arguments);
+        return line;
+    }
+
+    private static List<String> arguments(Invocation invocation, String name, LimitOptions limits) {
+        List<String> line = new ArrayList<>(List.of("peer", name));
         line.addAll(invocation.home().words());
         line.addAll(limits.words());
         String tracker = invocation.options().tracker;

@@ -62,7 +62,7 @@ public final class FetchingAgent {
         long deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
         int ended = 0;
         while (true) {
-            Optional<AgentService> running = BackgroundAgent.running(invocation.home());
+            Optional<AgentService> running = BackgroundAgent.current(invocation);
             try {
                 if (running.isPresent()) return call.make(running.get());
                 return needsOtherProcess ? inBackgroundAgent(call) : inOwnAgent(call);

@@ -25,6 +25,7 @@ public final class Invocation implements AutoCloseable {
     private Trackers.Choice trackers;
     private TrackerClient client;
     private Member member;
+    private volatile boolean hasStartedAgent;
 
     public Invocation(Surroundings surroundings, GlobalOptions options) {
         this.surroundings = surroundings;
@@ -81,8 +82,16 @@ public final class Invocation implements AutoCloseable {
 
     /** The tracker, asked in the name of this home's peer. */
     public Member member() {
-        if (member == null) member = new Member(this, tracker());
+        if (member == null) member = new Member(this);
         return member;
+    }
+
+    public boolean hasStartedAgent() {
+        return hasStartedAgent;
+    }
+
+    void startedAgent() {
+        hasStartedAgent = true;
     }
 
     public void tellRetry(TrackerUnreachableException.Attempt failure, int attempt, int of) {

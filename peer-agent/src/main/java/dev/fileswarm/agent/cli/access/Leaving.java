@@ -58,9 +58,14 @@ public final class Leaving {
     public static boolean stopAgent(Invocation invocation) throws IOException, InterruptedException {
         Optional<LocalApiAddress> address =
                 LocalApiAddress.read(invocation.home().agentFile());
-        if (address.isEmpty()) return false;
+        if (address.isPresent()) stop(address.get(), invocation.home());
+        return address.isPresent();
+    }
+
+    /** Ends the agent at this address, and never one that has replaced it. */
+    static void stop(LocalApiAddress address, Home home) throws IOException, InterruptedException {
         try {
-            new LocalApiClient(address.get(), Duration.ofNanos(STOP_LIMIT_NANOS))
+            new LocalApiClient(address, Duration.ofNanos(STOP_LIMIT_NANOS))
                     .agent()
                     .stop();
         } catch (ConnectException | AgentEndedException | SocketTimeoutException e) {
@@ -69,15 +74,14 @@ public final class Leaving {
             throw CommandFailure.failed("agent-not-stopped", "cannot stop the agent", e.getMessage(), "fileswarm stop");
         }
         long deadlineNanos = System.nanoTime() + STOP_LIMIT_NANOS;
-        while (BackgroundAgent.running(invocation.home()).isPresent()) {
+        while (LocalApiAddress.read(home.agentFile()).equals(Optional.of(address))) {
             if (System.nanoTime() > deadlineNanos) {
                 throw CommandFailure.failed(
                         "agent-not-stopped", "timed out waiting for the agent to stop", null, "fileswarm stop");
             }
             Thread.sleep(POLL_MILLIS);
         }
-        awaitEnd(address.get().pid(), invocation.home(), deadlineNanos);
-        return true;
+        awaitEnd(address.pid(), home, deadlineNanos);
     }
 
     /** It still writes to its home when it has stopped serving. A process that nobody reaps seems to live on: not for long. */

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.daemon.OwnSigner;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerAddress;
@@ -22,13 +23,18 @@ import java.util.Optional;
 /** Calls the tracker in the name of this home's peer, and signs in by its key whenever the token has ended. */
 public final class Member {
     private final Invocation invocation;
-    private final TrackerClient tracker;
+    private final Lookups lookups;
     private boolean isTokenSet;
     private boolean hasTracker;
 
-    Member(Invocation invocation, TrackerClient tracker) {
+    Member(Invocation invocation) {
         this.invocation = invocation;
-        this.tracker = tracker;
+        this.lookups = new Lookups(invocation);
+    }
+
+    /** Resolves names and searches, through the running agent where it can. */
+    public Lookups lookups() {
+        return lookups;
     }
 
     /** A call that may need a token. */
@@ -42,13 +48,13 @@ public final class Member {
         requireTracker();
         useStoredToken();
         try {
-            return call.make(tracker);
+            return call.make(invocation.tracker());
         } catch (TrackerProblemException e) {
             if (!e.isTokenEnded()) throw e;
             if (!canSignIn()) throw notSignedIn();
         }
         signIn();
-        return call.make(tracker);
+        return call.make(invocation.tracker());
     }
 
     /** In a fresh home with no tracker on this machine, fails in the way that makes a terminal prompt for the join link. */
@@ -61,7 +67,7 @@ public final class Member {
                 || new TrackerProbe(TrackerProxy.DIRECT).responds(TrackerAddress.DEFAULT);
         if (hasTracker) return;
         throw CommandFailure.notAllowed(
-                "not-signed-in",
+                ProblemCode.NOT_SIGNED_IN,
                 "you have not joined a tracker yet",
                 "no tracker is running on this machine",
                 "join one: fileswarm join 'LINK'; or start one: fileswarm tracker");
@@ -73,6 +79,15 @@ public final class Member {
         useStoredToken();
         if (!isTokenSet) signIn();
         return read(call);
+    }
+
+    /** Fails if the tracker has banned this peer, which a refused agent does not tell its callers. */
+    public void requireNotBanned() throws TrackerProblemException {
+        try {
+            if (canSignIn()) signIn();
+        } catch (IOException | CommandFailure e) {
+            if (e instanceof TrackerProblemException problem && problem.is(ProblemCode.BANNED)) throw problem;
+        }
     }
 
     /** The name of this home's peer; a failure that says how to get one where it has none. */
@@ -106,14 +121,14 @@ public final class Member {
         Session session = signOn().signIn(requireName(), ports());
         use(session);
         if (session().signedInAgain(session)) return;
-        tracker.signOut();
+        invocation.tracker().signOut();
         SignedOut.refuse(invocation);
     }
 
     private SignOn signOn() throws IOException {
         Home home = invocation.home();
         String trackerId = home.trackerId().orElse(null);
-        return new SignOn(tracker, new OwnSigner(PeerIdentity.loadOrCreate(home.keyFile())), trackerId);
+        return new SignOn(invocation.tracker(), new OwnSigner(PeerIdentity.loadOrCreate(home.keyFile())), trackerId);
     }
 
     /** While the agent listens, signing in again must not tell the tracker otherwise. */
@@ -130,12 +145,12 @@ public final class Member {
         boolean isForThisName =
                 stored.get().name().equalsIgnoreCase(requireName().value());
         if (!isForThisName) return;
-        tracker.useToken(stored.get().token());
+        invocation.tracker().useToken(stored.get().token());
         isTokenSet = true;
     }
 
     private void use(Session session) {
-        tracker.useToken(session.token());
+        invocation.tracker().useToken(session.token());
         isTokenSet = true;
     }
 
@@ -149,7 +164,7 @@ public final class Member {
 
     private static CommandFailure notSignedIn() {
         return CommandFailure.notAllowed(
-                "not-signed-in",
+                ProblemCode.NOT_SIGNED_IN,
                 "the tracker is for members only",
                 "you are not registered there",
                 "join with the link that it printed: fileswarm join 'LINK' --name NAME");

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.tracker.ProblemCode;
 import java.io.IOException;
 
 /** Whoever has logged out stays so: only a command that is about signing in ends it. */
@@ -17,7 +18,7 @@ public final class SignedOut {
         if (!is(invocation)) return;
         String name = invocation.config().name().orElse("NAME");
         throw CommandFailure.notAllowed(
-                "not-signed-in",
+                ProblemCode.NOT_SIGNED_IN,
                 name + " is signed out",
                 "commands do not sign in automatically after a logout",
                 "fileswarm register " + name);

@@ -8,6 +8,8 @@ import dev.fileswarm.agent.tracker.TrackerProxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -43,6 +45,21 @@ public final class Trackers {
         if (!variable.isBlank()) return named("FILESWARM_TRACKER", variable, configured);
         if (!configured.isEmpty()) return new Choice(configured, withoutPort(texts), true, true);
         return new Choice(List.of(TrackerAddress.DEFAULT), Set.of(), false, false);
+    }
+
+    /**
+     * The trackers as they were written, for a running agent to compare with its own. Empty if this command brings a
+     * fingerprint or a proxy of its own, which the agent would not use.
+     */
+    static Optional<List<String>> textsForAgent(Invocation invocation) {
+        Map<String, String> environment = invocation.surroundings().environment();
+        String option = invocation.options().tracker;
+        String named = option != null ? option : environment.getOrDefault("FILESWARM_TRACKER", "");
+        if (named.contains("#")
+                || !environment.getOrDefault("FILESWARM_PROXY", "").isBlank()) return Optional.empty();
+        boolean isNamed = option != null || !named.isBlank();
+        return Optional.of(
+                isNamed ? List.of(named.split(",", -1)) : invocation.config().texts("trackers"));
     }
 
     /** FILESWARM_PROXY, else the setting {@code proxy}, else none. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command;
 
+import dev.fileswarm.agent.cli.access.AgentUpgrade;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Member;
@@ -8,7 +9,10 @@ import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.tracker.ProblemCode;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 
@@ -28,9 +32,26 @@ public abstract class Command implements Callable<Integer> {
     @Override
     public final Integer call() throws Exception {
         try {
-            return run().code();
+            return runWithCurrentAgent().code();
+        } catch (AgentException e) {
+            if (ProblemCode.NOT_SIGNED_IN.equals(e.code())) member().requireNotBanned();
+            throw e;
+        } catch (IOException e) {
+            // An agent exits if the tracker refuses it at its start.
+            if (invocation.hasStartedAgent() && BackgroundAgent.hasEnded(e)) member().requireNotBanned();
+            throw e;
         } finally {
             invocation.close();
+        }
+    }
+
+    /** Commands that change something restart an outdated agent beforehand. Those that only read are repeated here. */
+    private ExitStatus runWithCurrentAgent() throws Exception {
+        try {
+            return run();
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.OTHER_VERSION) || !AgentUpgrade.restartIfOutdated(invocation)) throw e;
+            return run();
         }
     }
 

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.tracker.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.TrackerUntrustedException;
 import dev.fileswarm.agent.tracker.UnreadableAnswerException;
 import java.nio.file.Files;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Says what a failed call to the tracker means for a person, and what to try. */
@@ -23,7 +24,7 @@ final class TrackerFailures {
 
     static CommandFailure of(TrackerException failure, Surroundings surroundings, GlobalOptions options) {
         return switch (failure) {
-            case TrackerProblemException problem -> ofProblem(problem);
+            case TrackerProblemException problem -> ofProblem(problem, new Invocation(surroundings, options));
             case TrackerUnreachableException gone -> ofUnreachable(gone, new Invocation(surroundings, options));
             case TrackerUntrustedException untrusted ->
                 new CommandFailure(ExitStatus.INTEGRITY, "tracker-untrusted", untrusted.getMessage(), null, JOIN);
@@ -53,7 +54,12 @@ final class TrackerFailures {
         return gone.whatToCheck() + cached;
     }
 
-    private static CommandFailure ofProblem(TrackerProblemException problem) {
+    private static CommandFailure ofProblem(TrackerProblemException problem, Invocation invocation) {
+        if (problem.is(ProblemCode.UNKNOWN_PEER)) {
+            Optional<String> self =
+                    invocation.config().name().filter(name -> problem.detail().contains("'" + name + "'"));
+            if (self.isPresent()) return ofRemoved(self.get());
+        }
         if (problem.code().equals(ProblemCode.NOT_FOUND)) return ofNoInterface();
         if (problem.code().equals(ProblemCode.JOIN_SECRET_WRONG)) return ofWrongSecret();
         boolean isSaid = problem.errors().size() <= 1; // the detail says it
@@ -63,6 +69,16 @@ final class TrackerFailures {
                         .map(error -> error.field() + " " + error.message())
                         .collect(Collectors.joining("; "));
         return new CommandFailure(statusOf(problem), problem.code(), problem.detail(), values, advice(problem));
+    }
+
+    /** Trackers before 0.3.0 answer so for a member that is banned and removed too. Registering names the ban. */
+    private static CommandFailure ofRemoved(String self) {
+        return new CommandFailure(
+                ExitStatus.NOT_FOUND,
+                ProblemCode.UNKNOWN_PEER,
+                "the tracker no longer knows your name, " + self,
+                "its operator has removed or banned it, or its data was reset",
+                "fileswarm register " + self);
     }
 
     /** No call is for a path that a tracker does not have. */

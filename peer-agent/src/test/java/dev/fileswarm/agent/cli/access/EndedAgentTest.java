@@ -70,7 +70,7 @@ class EndedAgentTest {
             CommandLineRunner fileswarm = homeWithAgentAt(agent.getLocalPort());
             Thread.ofVirtual().start(() -> hangUp(agent, () -> {}));
 
-            assertThat(fileswarm.run("withdraw", moreThanBuffersHold).err()).contains("exited before it answered");
+            assertThat(fileswarm.run("pause", moreThanBuffersHold).err()).contains("exited before it answered");
         }
     }
 
@@ -78,7 +78,7 @@ class EndedAgentTest {
     void an_agent_that_listens_no_more_has_a_code_for_programs() throws IOException {
         try (ClosedPort nobody = new ClosedPort()) {
             CommandLineRunner fileswarm = homeWithAgentAt(nobody.number());
-            assertThat(fileswarm.run("downloads", "--json").err()).contains("\"code\":\"agent-ended\"");
+            assertThat(fileswarm.run("pause", "--all", "--json").err()).contains("\"code\":\"agent-ended\"");
             assertThat(fileswarm.run("status").out()).contains("no agent runs");
         }
     }
@@ -109,7 +109,7 @@ class EndedAgentTest {
             out.write("end".getBytes(StandardCharsets.UTF_8));
             return report;
         };
-        AgentService service = StubAgent.of(Map.of("AgentService.stream", stream));
+        AgentService service = StubAgent.of(Map.of("AgentService.stream", stream, "LookupService.asks", _ -> false));
         CommandLineRunner fileswarm = new CommandLineRunner(folder);
         Files.createDirectories(fileswarm.home());
         try (LocalApi _ = LocalApi.start(service, fileswarm.home().resolve("agent.json"))) {

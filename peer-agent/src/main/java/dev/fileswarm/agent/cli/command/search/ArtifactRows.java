@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.search;
 
-import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Shows artifacts and their versions as rows of a table. */
 @NullMarked
 final class ArtifactRows {
+    private static final int MAX_CHECKED = 50;
+
     private ArtifactRows() {}
 
     /**
@@ -42,7 +44,7 @@ final class ArtifactRows {
         if (!isRequested && !output.isForPerson()) return false;
         List<ArtifactVersion> found;
         try {
-            found = new ArtifactLookup(command.invocation()).search(words, owner, limit);
+            found = find(command, words, owner, limit);
         } catch (TrackerProblemException e) {
             if (isRequested) throw e;
             return false; // a tracker of a release without artifacts
@@ -55,6 +57,30 @@ final class ArtifactRows {
         if (found.size() == limit) output.note("more artifacts may exist; raise --limit to see them");
         output.line("");
         return true;
+    }
+
+    /** Tells a program's user on stderr that there are artifacts, where its output shows no files and leaves them out. */
+    static void noteOmitted(
+            Command command,
+            boolean isRequested,
+            @Nullable String words,
+            @Nullable PeerName owner,
+            Predicate<ArtifactVersion> filter)
+            throws IOException {
+        if (isRequested || command.output().isForPerson()) return;
+        try {
+            if (find(command, words, owner, MAX_CHECKED).stream().noneMatch(filter)) return;
+            command.output().note("there are artifacts, which this output leaves out; add --artifacts to see them");
+        } catch (TrackerException e) {
+            // the files have been answered, and an earlier tracker has no artifacts
+        }
+    }
+
+    private static List<ArtifactVersion> find(
+            Command command, @Nullable String words, @Nullable PeerName owner, int limit) throws IOException {
+        return command.member()
+                .lookups()
+                .run(lookups -> lookups.artifacts(words, Objects.toString(owner, null), limit));
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.FileTable;
+import dev.fileswarm.agent.service.LookupService.Offers;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,23 +67,24 @@ public final class ListCommand extends Command {
     }
 
     private ExitStatus showCurrent() throws IOException {
-        OfferPages.Found found = OfferPages.read(member(), all ? OfferFilter.ALL : OfferFilter.ALL.onlyOnline(), limit);
+        Offers found = OfferPages.read(member(), all ? OfferFilter.ALL : OfferFilter.ALL.onlyOnline(), limit);
         boolean hasArtifacts = ArtifactRows.show(this, artifacts, null, null, limit, _ -> true);
         if (!hasArtifacts || !found.rows().isEmpty())
             show(
                     found.rows(),
                     output().wording("no online peer offers any files", "no files are offered by anybody online"));
-        keep(found);
-        if (found.isCut()) output().note(MORE);
+        if (found.rows().isEmpty()) ArtifactRows.noteOmitted(this, artifacts, null, null, _ -> true);
+        if (!member().lookups().ranInAgent()) keep(found); // a running agent keeps the list itself
+        if (found.cut()) output().note(MORE);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("count", found.rows().size());
-        fields.put("cut", found.isCut());
+        fields.put("cut", found.cut());
         output().result(fields);
         return ExitStatus.OK;
     }
 
     /** For when the tracker is away; who was answered has what was asked for, whether or not there is room to keep it. */
-    private void keep(OfferPages.Found found) {
+    private void keep(Offers found) {
         try {
             replaceKept(found);
         } catch (IOException e) {
@@ -92,9 +94,9 @@ public final class ListCommand extends Command {
     }
 
     /** The beginning of the table does not replace one that has more of it. */
-    private void replaceKept(OfferPages.Found found) throws IOException {
+    private void replaceKept(Offers found) throws IOException {
         TableFile file = new TableFile(home().tableFile());
-        int known = found.isCut() ? file.read().map(seen -> seen.rows().size()).orElse(0) : 0;
+        int known = found.cut() ? file.read().map(seen -> seen.rows().size()).orElse(0) : 0;
         if (found.rows().size() < known) return;
         file.write(Instant.now(), invocation().tracker().url(), found.rows());
     }

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.LookupService.Offers;
 import dev.fileswarm.agent.shell.ShellHost.Question;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import java.io.IOException;
@@ -74,14 +75,17 @@ public final class SearchCommand extends Command implements Lacking {
             throw CommandFailure.usage(
                     "nothing to search for", "fileswarm search WORD; or list everything: fileswarm list --all");
         }
-        OfferPages.Found found = OfferPages.read(member(), filter, limit);
+        Offers found = OfferPages.read(member(), filter, limit);
         boolean hasArtifacts = ArtifactRows.show(
                 this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
         Table table = FileRows.table(output());
         FileRows.addAll(table, found.rows());
         if (!hasArtifacts || table.size() > 0) table.print("no file matches");
-        if (found.isCut()) output().note("more files match; add words, or raise --limit");
-        output().result(Map.of("count", found.rows().size(), "cut", found.isCut()));
+        if (found.rows().isEmpty())
+            ArtifactRows.noteOmitted(
+                    this, artifacts, filter.words(), filter.owner(), version -> matches(version, filter));
+        if (found.cut()) output().note("more files match; add words, or raise --limit");
+        output().result(Map.of("count", found.rows().size(), "cut", found.cut()));
         return ExitStatus.OK;
     }
 

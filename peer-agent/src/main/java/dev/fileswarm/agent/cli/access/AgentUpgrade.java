@@ -1,0 +1,86 @@
+package dev.fileswarm.agent.cli.access;
+
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.localapi.AgentEndedException;
+import dev.fileswarm.agent.localapi.LocalApiAddress;
+import dev.fileswarm.agent.localapi.LocalApiClient;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.AgentStatus;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.service.TrafficStatus;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Replaces an agent of an earlier release, as is left running by a package upgrade. Only an agent that a command has started in
+ * the background is replaced: a terminal, a container or a service manager owns any other.
+ */
+@NullMarked
+public final class AgentUpgrade {
+    private AgentUpgrade() {}
+
+    /** Restarts the agent with its options and its current limits, and returns whether there was one to restart. */
+    public static boolean restartIfOutdated(Invocation invocation) throws IOException, InterruptedException {
+        Optional<LocalApiAddress> outdated = LocalApiAddress.read(
+                        invocation.home().agentFile())
+                .filter(address -> address.revision() < LocalApiAddress.REVISION);
+        if (outdated.isEmpty()) return false;
+        List<String> arguments = backgroundArguments(outdated.get().pid(), invocation.home());
+        if (arguments.isEmpty()) return false;
+        try {
+            Limits limits = stop(outdated.get(), invocation.home());
+            invocation.output().note("restarting the agent, which was of an earlier release");
+            BackgroundAgent.start(invocation, arguments, _ -> {}).limit(limits);
+        } catch (AgentException e) {
+            throw CommandFailure.ofAgent(e);
+        }
+        return true;
+    }
+
+    private static Limits stop(LocalApiAddress address, Home home)
+            throws AgentException, IOException, InterruptedException {
+        Limits limits = new Limits(null, null);
+        try {
+            AgentService agent = new LocalApiClient(address).agent();
+            requireIdle(agent.status());
+            TrafficStatus traffic = agent.traffic();
+            limits = new Limits(traffic.upLimit(), traffic.downLimit());
+        } catch (AgentEndedException | ConnectException e) {
+            // another command is restarting it too
+        }
+        Leaving.stop(address, home);
+        return limits;
+    }
+
+    /** A command of the earlier release that waits for a download could not continue with the new agent. */
+    private static void requireIdle(AgentStatus status) throws AgentException {
+        if (status.downloads() == 0) return;
+        throw new AgentException(
+                ErrorCode.OTHER_VERSION,
+                "the running agent is of an earlier release, and is not restarted while it downloads",
+                "repeat the command when the downloads have finished, or first run \"fileswarm stop\"");
+    }
+
+    /** Returns the arguments of this user's background agent, which is known by writing to the home's log. Empty for any other. */
+    private static List<String> backgroundArguments(long pid, Home home) {
+        Path process = Path.of("/proc", Long.toString(pid));
+        try {
+            if (!Files.isSameFile(process.resolve("fd/1"), home.agentLog())
+                    || !Files.getOwner(process).equals(Files.getOwner(Path.of("/proc/self")))) return List.of();
+            return Stream.of(Files.readString(process.resolve("cmdline")).split("\0"))
+                    .dropWhile(word -> !word.equals("peer"))
+                    .toList();
+        } catch (IOException e) {
+            return List.of(); // it has ended, it is another user's, or this is not Linux
+        }
+    }
+}
