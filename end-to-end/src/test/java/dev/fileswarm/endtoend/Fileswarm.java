@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Runs commands as a user would, in one home: through the launcher, or in this JVM, which saves a JVM start for each command.
@@ -33,14 +34,21 @@ final class Fileswarm {
     private final Map<String, String> environment;
     private final long limitSeconds;
     private final boolean isProcess;
+    private final Consumer<Running> onStart;
 
     private Fileswarm(
-            Path home, List<String> prefix, Map<String, String> environment, long limitSeconds, boolean isProcess) {
+            Path home,
+            List<String> prefix,
+            Map<String, String> environment,
+            long limitSeconds,
+            boolean isProcess,
+            Consumer<Running> onStart) {
         this.home = home;
         this.prefix = prefix;
         this.environment = environment;
         this.limitSeconds = limitSeconds;
         this.isProcess = isProcess;
+        this.onStart = onStart;
     }
 
     /** Unpacks the tracker, or trains the start-up caches as well, as the build says. */
@@ -62,7 +70,7 @@ final class Fileswarm {
 
     /** Starts a process for each command. */
     static Fileswarm at(Path home) {
-        return new Fileswarm(home, List.of(), Map.of(), TIMEOUT.toSeconds(), true);
+        return new Fileswarm(home, List.of(), Map.of(), TIMEOUT.toSeconds(), true, _ -> {});
     }
 
     /**
@@ -70,28 +78,34 @@ final class Fileswarm {
      * to the command's output.
      */
     static Fileswarm inProcess(Path home) {
-        return new Fileswarm(home, List.of(), Map.of(), TIMEOUT.toSeconds(), Boolean.getBoolean("fileswarm.processes"));
+        return new Fileswarm(
+                home, List.of(), Map.of(), TIMEOUT.toSeconds(), Boolean.getBoolean("fileswarm.processes"), _ -> {});
     }
 
     /** For tests whose subject is the process: a kill, a signal, the launcher or the JVM's options. */
     Fileswarm asProcess() {
-        return new Fileswarm(home, prefix, environment, limitSeconds, true);
+        return new Fileswarm(home, prefix, environment, limitSeconds, true, onStart);
+    }
+
+    /** Reports each command that {@link #start} starts. */
+    Fileswarm onStart(Consumer<Running> listener) {
+        return new Fileswarm(home, prefix, environment, limitSeconds, isProcess, listener);
     }
 
     Fileswarm with(String variable, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new Fileswarm(home, prefix, more, limitSeconds, isProcess);
+        return new Fileswarm(home, prefix, more, limitSeconds, isProcess, onStart);
     }
 
     /** Run by another program, such as one that changes the user. */
     Fileswarm through(String... program) {
-        return new Fileswarm(home, List.of(program), environment, limitSeconds, true);
+        return new Fileswarm(home, List.of(program), environment, limitSeconds, true, onStart);
     }
 
     /** For commands that take long. */
     Fileswarm within(long seconds) {
-        return new Fileswarm(home, prefix, environment, seconds, isProcess);
+        return new Fileswarm(home, prefix, environment, seconds, isProcess, onStart);
     }
 
     /** What a finished command left behind. */
@@ -147,7 +161,9 @@ final class Fileswarm {
 
     /** Starts a command that runs until it is stopped. */
     Running start(String... arguments) {
-        return new Running(launch(true, arguments), String.join(" ", arguments));
+        Running running = new Running(launch(true, arguments), String.join(" ", arguments));
+        onStart.accept(running);
+        return running;
     }
 
     private Process launch(boolean mergesErrors, String... arguments) {

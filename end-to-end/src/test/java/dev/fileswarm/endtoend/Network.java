@@ -3,9 +3,9 @@ package dev.fileswarm.endtoend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -14,7 +14,7 @@ final class Network implements AutoCloseable {
     private final Path folder;
     private final Tracker tracker;
     private final boolean ownsTracker;
-    private final List<Running> running = new ArrayList<>();
+    private final List<Running> running = new CopyOnWriteArrayList<>();
 
     private Network(Path folder, Tracker tracker, boolean ownsTracker) {
         this.folder = folder;
@@ -52,7 +52,9 @@ final class Network implements AutoCloseable {
 
     /** A home of this name, whose commands run in this JVM; nothing is registered yet. */
     Fileswarm home(String name) {
-        return Fileswarm.inProcess(folder.resolve(name)).with("FILESWARM_TRACKER", tracker.url());
+        return Fileswarm.inProcess(folder.resolve(name))
+                .with("FILESWARM_TRACKER", tracker.url())
+                .onStart(running::add);
     }
 
     /** An agent that runs in this JVM and is online. */
@@ -78,7 +80,7 @@ final class Network implements AutoCloseable {
         List<Running> peers = Stream.of(names)
                 .map(name -> homes.apply(name).start("peer", name))
                 .toList();
-        running.addAll(peers);
+
         peers.forEach(peer -> peer.await("is online at "));
         return peers;
     }
@@ -96,7 +98,7 @@ final class Network implements AutoCloseable {
         return Files.createDirectories(folder.resolve(name));
     }
 
-    /** Also stops the agents that a test or a command has started in a home. */
+    /** Ends all that was started in its homes, including background agents, and waits until none of it writes any more. */
     @Override
     public void close() {
         try {
