@@ -204,9 +204,14 @@ class TrackerPageTest {
 
         machines.get(0).report("live", Map.of("liveVersion", 1));
         machines.get(1).report("downloading", Map.of("bytesDone", 40, "bytesTotal", 100));
-        machines.get(2).report("failed", Map.of("reason", "<script>no space left</script>"));
+        machines.get(2)
+                .report(
+                        "failed",
+                        Map.of("reason", "Traceback" + "\n  frame".repeat(20) + "\n<script>no space left</script>"));
         browser.await(".machine-tile.downloading", "40%");
         browser.await("[role=alert]", "<script>no space left</script>");
+        assertThat(browser.texts(".reason").getFirst().lines()).hasSize(6);
+        assertThat(browser.texts(".machine-tile.failed small")).containsExactly("<script>no space left</script>");
         assertThat(browser.texts(".machine-tile b")).containsExactly("gpu-3", "gpu-1", "gpu-2");
         browser.assertPresentable("rollout");
 
