@@ -22,7 +22,6 @@ import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.SignedLink;
-import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.tree.share.IndexCache;
@@ -108,7 +107,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             List<Route> routes = List.of(
                     new FilesRoute(offers, reader, times),
                     new ArtifactsRoute(artifacts, parts.tracker().artifacts(), times),
-                    new HubRoutes(artifacts, settings.trusted(), times, Clock.system()));
+                    new HubRoutes(artifacts, settings.trusted(), times));
             int port = opened.add(GatewayServer.start(settings, token, routes)).port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
             Links links = new Links(

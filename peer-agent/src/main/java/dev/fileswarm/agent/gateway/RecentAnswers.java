@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.function.Predicate;
 
 /** Reuses the tracker's answers briefly, so that a client with many small requests does not cause as many there. Thread-safe. */
-final class RecentAnswers<K, V> {
+public final class RecentAnswers<K, V> {
     private static final int MAX_ANSWERS = 1_024;
     private static final Duration FRESH = Duration.ofSeconds(1);
 
@@ -16,7 +16,7 @@ final class RecentAnswers<K, V> {
     private static final Duration FALLBACK = Duration.ofSeconds(10);
 
     /** Asks the tracker. */
-    interface Lookup<K, V> {
+    public interface Lookup<K, V> {
         V find(K key) throws AgentException, IOException;
     }
 
@@ -29,12 +29,12 @@ final class RecentAnswers<K, V> {
     private final LinkedHashMap<K, Answer<V>> answers = new LinkedHashMap<>();
 
     /** The predicate tells which answers were given without the tracker. Failures are never reused. */
-    RecentAnswers(Lookup<K, V> lookup, Predicate<V> isFallback) {
+    public RecentAnswers(Lookup<K, V> lookup, Predicate<V> isFallback) {
         this.lookup = lookup;
         this.isFallback = isFallback;
     }
 
-    V get(K key) throws AgentException, IOException {
+    public V get(K key) throws AgentException, IOException {
         synchronized (answers) {
             Answer<V> known = answers.get(key);
             if (known != null && known.expiryNanos() - System.nanoTime() > 0) return known.value();

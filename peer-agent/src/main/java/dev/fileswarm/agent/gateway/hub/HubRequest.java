@@ -69,6 +69,11 @@ record HubRequest(Operation operation, HubRepository.Type type, String id, Strin
         return String.join("/", segments);
     }
 
+    /** The same repository and revision, which all requests for its files have in common. */
+    HubRequest withoutPath() {
+        return new HubRequest(Operation.INFO, type, id, revision, "");
+    }
+
     /** Empty if no repository on the hub can have this id. */
     Optional<HubRepository> hubRepository() {
         return HubRepository.isValidId(id) ? Optional.of(new HubRepository(type, id)) : Optional.empty();

@@ -11,7 +11,6 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
@@ -42,7 +41,6 @@ public final class HubRoutes implements Route {
 
     private final ArtifactReader reader;
     private final Repositories repositories;
-    private final RevisionCache revisions;
     private final ModificationTimes times;
     private final Listings listings = new Listings();
 
@@ -55,11 +53,10 @@ public final class HubRoutes implements Route {
      *
      * @param trusted the members whose imports are served under their hub names, in order of precedence
      */
-    public HubRoutes(ArtifactReader reader, List<PeerName> trusted, ModificationTimes times, Clock clock) {
+    public HubRoutes(ArtifactReader reader, List<PeerName> trusted, ModificationTimes times) {
         this.times = times;
         this.reader = reader;
         this.repositories = new Repositories(reader.artifacts(), trusted);
-        this.revisions = new RevisionCache(repositories, clock);
     }
 
     @Override
@@ -74,15 +71,15 @@ public final class HubRoutes implements Route {
                 case PATHS -> sendPaths(exchange, request);
                 case FILE -> sendFile(exchange, request);
             }
-        } catch (AgentException e) {
-            throw e.is(ErrorCode.NO_SOURCE) && retriesOnly429(exchange, request)
-                    ? new Refusal(429, String.valueOf(e.getMessage()), e.advice())
-                    : e;
         } catch (NotFoundException e) {
             String message = String.valueOf(e.getMessage());
             exchange.setHeader("X-Error-Code", e.code());
             exchange.setErrorMessage(message);
             send(exchange, 404, Map.of("error", message));
+        } catch (AgentException e) {
+            throw e.is(ErrorCode.NO_SOURCE) && retriesOnly429(exchange, request)
+                    ? new Refusal(429, String.valueOf(e.getMessage()), e.advice())
+                    : e;
         }
         return true;
     }
@@ -103,8 +100,8 @@ public final class HubRoutes implements Route {
     }
 
     private void sendInfo(Exchange exchange, HubRequest request)
-            throws NotFoundException, AgentException, IOException, InterruptedException {
-        Revision revision = revisions.resolve(request);
+            throws AgentException, IOException, InterruptedException {
+        Revision revision = repositories.resolve(request);
         Map<String, Object> info = new LinkedHashMap<>();
         info.put("id", request.id());
         info.put("sha", revision.sha());
@@ -127,7 +124,7 @@ public final class HubRoutes implements Route {
                 .toList();
     }
 
-    private void sendRefs(Exchange exchange, HubRequest request) throws NotFoundException, AgentException, IOException {
+    private void sendRefs(Exchange exchange, HubRequest request) throws AgentException, IOException {
         List<Ref> branches = new ArrayList<>();
         List<Ref> tags = new ArrayList<>();
         repositories.refs(request).forEach((name, sha) -> {
@@ -141,8 +138,8 @@ public final class HubRoutes implements Route {
     }
 
     private void sendTree(Exchange exchange, HubRequest request)
-            throws NotFoundException, AgentException, IOException, InterruptedException {
-        Revision revision = revisions.resolve(request);
+            throws AgentException, IOException, InterruptedException {
+        Revision revision = repositories.resolve(request);
         String folder = request.path();
         boolean isRecursive = exchange.query("recursive")
                 .filter(value -> value.matches("(?i)true|1"))
@@ -175,9 +172,9 @@ public final class HubRoutes implements Route {
 
     /** Describes those of the posted paths that exist. */
     private void sendPaths(Exchange exchange, HubRequest request)
-            throws NotFoundException, AgentException, IOException, InterruptedException {
+            throws AgentException, IOException, InterruptedException {
         List<String> paths = postedPaths(exchange);
-        Revision revision = revisions.resolve(request);
+        Revision revision = repositories.resolve(request);
         try (OpenTree tree = reader.open(revision.version())) {
             Listing listing = listings.of(tree, revision);
             send(
@@ -215,8 +212,8 @@ public final class HubRoutes implements Route {
     }
 
     private void sendFile(Exchange exchange, HubRequest request)
-            throws NotFoundException, AgentException, IOException, InterruptedException {
-        Revision revision = revisions.resolve(request);
+            throws AgentException, IOException, InterruptedException {
+        Revision revision = repositories.resolve(request);
         try (OpenTree tree = reader.open(revision.version())) {
             Optional<TreeEntry.File> file = Listing.file(tree, revision, request.path());
             // With this header on a miss, a client records for ever that the commit has no such file.

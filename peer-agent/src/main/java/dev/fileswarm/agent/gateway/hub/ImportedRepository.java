@@ -1,10 +1,8 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.hub.HubRepository;
 import dev.fileswarm.agent.hub.HubSource;
 import dev.fileswarm.agent.hub.Provenance;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -13,19 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** One member's imports of a repository, under the hub's own names for revisions. Versions that are no import do not count. */
-final class ImportedRepository extends Repository {
-    private final HubRepository repository;
-
-    ImportedRepository(Artifacts artifacts, PeerName owner, HubRepository repository) {
-        super(artifacts, owner, repository.artifactName());
-        this.repository = repository;
-    }
-
+record ImportedRepository(ArtifactView artifact, HubRepository repository) implements Repository {
     @Override
-    Optional<Revision> find(String revision) throws AgentException, IOException {
+    public Optional<Revision> find(String revision) throws AgentException, IOException {
         if (!HubSource.isValidRevision(revision)) return Optional.empty();
         HubSource source = new HubSource(repository, revision);
-        if (!HubSource.isCommit(revision)) return version(source.tag()).flatMap(this::imported);
+        if (!HubSource.isCommit(revision)) return artifact.version(source.tag()).flatMap(this::imported);
         String sha = source.revision();
         Optional<Revision> partial = versionIn(sha)
                 .flatMap(this::imported)
@@ -33,13 +24,16 @@ final class ImportedRepository extends Repository {
         return partial.isPresent() ? partial : findCommit(sha);
     }
 
-    /** Tries {@code latest} first, which takes one request and also resolves while the tracker is unreachable. */
+    /** Tries {@code latest} first, which takes one request. */
     private Optional<Revision> findCommit(String commit) throws AgentException, IOException {
-        Optional<Revision> latest = version(Reference.Tag.LATEST).flatMap(version -> pinned(version, commit));
+        Optional<Revision> latest = artifact.version(Reference.Tag.LATEST).flatMap(version -> pinned(version, commit));
         if (latest.isPresent()) return latest;
-        return versions(Provenance.MAX_SEARCHED_VERSIONS).stream()
-                .flatMap(version -> pinned(version, commit).stream())
-                .findFirst();
+        for (ArtifactVersion listed : artifact.versions(Provenance.MAX_SEARCHED_VERSIONS)) {
+            if (pinned(listed, commit).isEmpty()) continue;
+            // Only a version that was resolved is remembered for an outage of the tracker.
+            return artifact.version(new Reference.Version(listed.number())).flatMap(version -> pinned(version, commit));
+        }
+        return Optional.empty();
     }
 
     private Optional<Revision> imported(ArtifactVersion version) {
@@ -58,7 +52,7 @@ final class ImportedRepository extends Repository {
     }
 
     @Override
-    List<String> namedRevisions() throws AgentException, IOException {
-        return tags().stream().filter(HubSource::isNamedAfterRevision).toList();
+    public List<String> namedRevisions() throws AgentException, IOException {
+        return artifact.tags().stream().filter(HubSource::isNamedAfterRevision).toList();
     }
 }

@@ -3,12 +3,13 @@ package dev.fileswarm.agent.gateway.hub;
 import dev.fileswarm.agent.hub.HubSource;
 import dev.fileswarm.agent.hub.Provenance;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.service.AgentException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A miss, with the code by which the hub's clients tell misses apart. The message is safe in a header and in a shell. */
-final class NotFoundException extends Exception {
+final class NotFoundException extends AgentException {
     private static final long serialVersionUID = 1;
 
     private static final String REPOSITORY = "RepoNotFound";
@@ -16,11 +17,8 @@ final class NotFoundException extends Exception {
     private static final String ENTRY = "EntryNotFound";
     private static final Pattern PLAIN = Pattern.compile("[\\w./+=-]{1,255}");
 
-    private final String code;
-
     private NotFoundException(String code, String message) {
-        super(message);
-        this.code = code;
+        super(Kind.NOT_FOUND, code, message, "");
     }
 
     static NotFoundException ofRepository(HubRequest request, List<PeerName> trusted) {
@@ -72,9 +70,5 @@ final class NotFoundException extends Exception {
 
     private static String plainOr(String placeholder, String text) {
         return PLAIN.matcher(text).matches() ? text : placeholder;
-    }
-
-    String code() {
-        return code;
     }
 }

@@ -1,9 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.hub.HubSource;
-import dev.fileswarm.agent.model.ArtifactName;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -12,13 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** An artifact under its own name. A revision is a version or a tag, and {@code main} defaults to {@code latest}. */
-final class PushedRepository extends Repository {
-    PushedRepository(Artifacts artifacts, PeerName owner, ArtifactName name) {
-        super(artifacts, owner, name);
-    }
-
+record PushedRepository(ArtifactView artifact) implements Repository {
     @Override
-    Optional<Revision> find(String revision) throws AgentException, IOException {
+    public Optional<Revision> find(String revision) throws AgentException, IOException {
         // Never a tag: clients take 40 or 64 hex digits for the name of files that cannot change.
         if (HubSource.isCommit(revision)) {
             return versionIn(revision)
@@ -27,14 +20,15 @@ final class PushedRepository extends Repository {
         }
         Optional<Reference.Selector> selector = parseSelector(revision);
         if (selector.isEmpty()) return Optional.empty();
-        Optional<ArtifactVersion> version = version(selector.get());
-        if (version.isEmpty() && revision.equals(HubSource.DEFAULT_BRANCH)) version = version(Reference.Tag.LATEST);
+        Optional<ArtifactVersion> version = artifact.version(selector.get());
+        if (version.isEmpty() && revision.equals(HubSource.DEFAULT_BRANCH))
+            version = artifact.version(Reference.Tag.LATEST);
         return version.map(Revision::pushed);
     }
 
     @Override
-    List<String> namedRevisions() throws AgentException, IOException {
-        return tags();
+    public List<String> namedRevisions() throws AgentException, IOException {
+        return artifact.tags();
     }
 
     private static Optional<Reference.Selector> parseSelector(String revision) {

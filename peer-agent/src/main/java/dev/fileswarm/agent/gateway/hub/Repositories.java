@@ -1,10 +1,13 @@
 package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.gateway.RecentAnswers;
+import dev.fileswarm.agent.hub.HubRepository;
 import dev.fileswarm.agent.hub.HubSource;
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,69 +25,100 @@ final class Repositories {
     private final Artifacts artifacts;
     private final List<PeerName> trusted;
 
+    private final RecentAnswers<HubRequest, Answer<Revision>> revisions = new RecentAnswers<>(
+            request -> answer(request, repository -> repository.find(request.revision())), Answer::isFallback);
+
     @FunctionalInterface
     private interface Lookup<T> {
         Optional<T> in(Repository repository) throws AgentException, IOException;
     }
+
+    @FunctionalInterface
+    private interface Views {
+        ArtifactView of(PeerName owner, ArtifactName name) throws AgentException, IOException;
+    }
+
+    private record Answer<T>(T value, boolean isFallback) {}
 
     Repositories(Artifacts artifacts, List<PeerName> trusted) {
         this.artifacts = artifacts;
         this.trusted = List.copyOf(trusted);
     }
 
-    Revision resolve(HubRequest request) throws NotFoundException, AgentException, IOException {
-        return search(request, repository -> repository.find(request.revision()));
+    Revision resolve(HubRequest request) throws AgentException, IOException {
+        return revisions.get(request.withoutPath()).value();
     }
 
     /** The commit hash of each revision that has a name. */
-    Map<String, String> refs(HubRequest request) throws NotFoundException, AgentException, IOException {
-        return search(request, repository -> {
-            List<String> names = new ArrayList<>(List.of(HubSource.DEFAULT_BRANCH));
-            names.addAll(repository.namedRevisions());
-            Map<String, String> refs = new LinkedHashMap<>();
-            for (String name : names) {
-                if (!HubSource.isCommit(name)) repository.find(name).ifPresent(found -> refs.put(name, found.sha()));
+    Map<String, String> refs(HubRequest request) throws AgentException, IOException {
+        return answer(request, repository -> {
+                    List<String> names = new ArrayList<>(List.of(HubSource.DEFAULT_BRANCH));
+                    names.addAll(repository.namedRevisions());
+                    Map<String, String> refs = new LinkedHashMap<>();
+                    for (String name : names) {
+                        if (!HubSource.isCommit(name))
+                            repository.find(name).ifPresent(found -> refs.put(name, found.sha()));
+                    }
+                    return Optional.of(refs).filter(found -> !found.isEmpty());
+                })
+                .value();
+    }
+
+    /** While the tracker is unavailable, searches what was verified before. A miss there proves nothing, so it is not reported as one. */
+    private <T> Answer<T> answer(HubRequest request, Lookup<T> lookup) throws AgentException, IOException {
+        try {
+            return new Answer<>(
+                    search(request, lookup, (owner, name) -> new ArtifactView.Live(artifacts, owner, name)), false);
+        } catch (AgentException outage) {
+            if (outage.kind() != AgentException.Kind.FAILED || outage.is(ErrorCode.ROLLOUT_HALTED)) throw outage;
+            try {
+                Views remembered = (owner, name) -> new ArtifactView.LastVerified(artifacts.lastVerified(owner, name));
+                return new Answer<>(search(request, lookup, remembered), true);
+            } catch (NotFoundException _) {
+                throw outage;
             }
-            return Optional.of(refs);
-        });
+        }
     }
 
     /** Asks the trusted members' imports in order, and a pushed artifact only if there is no import at all. */
-    private <T> T search(HubRequest request, Lookup<T> lookup) throws NotFoundException, AgentException, IOException {
+    private <T> T search(HubRequest request, Lookup<T> lookup, Views views) throws AgentException, IOException {
         boolean isImported = false;
-        for (Repository repository : candidates(request)) {
+        for (Repository repository : candidates(request, views)) {
             if (isImported && repository instanceof PushedRepository) break;
             try {
                 Optional<T> found = lookup.in(repository);
                 if (found.isPresent()) return found.get();
-                if (repository.versions(1).isEmpty()) continue;
-                if (repository instanceof PushedRepository) throw NotFoundException.ofPushedRevision(request);
-                isImported = true;
+                if (repository.artifact().versions(1).isEmpty()) continue;
             } catch (AgentException e) {
                 if (e.kind() != AgentException.Kind.NOT_FOUND) throw e;
+                continue;
             }
+            if (repository instanceof PushedRepository) throw NotFoundException.ofPushedRevision(request);
+            isImported = true;
         }
         throw isImported
                 ? NotFoundException.ofImportedRevision(request)
                 : NotFoundException.ofRepository(request, trusted);
     }
 
-    private List<Repository> candidates(HubRequest request) {
+    private List<Repository> candidates(HubRequest request, Views views) throws AgentException, IOException {
         List<Repository> candidates = new ArrayList<>();
-        request.hubRepository().ifPresent(repository -> {
-            for (PeerName member : trusted) candidates.add(new ImportedRepository(artifacts, member, repository));
-        });
-        pushed(request.id()).ifPresent(candidates::add);
+        HubRepository imported = request.hubRepository().orElse(null);
+        if (imported != null) {
+            for (PeerName member : trusted)
+                candidates.add(new ImportedRepository(views.of(member, imported.artifactName()), imported));
+        }
+        pushed(request.id(), views).ifPresent(candidates::add);
         return candidates;
     }
 
-    private Optional<Repository> pushed(String id) {
+    private Optional<Repository> pushed(String id, Views views) throws AgentException, IOException {
         String[] parts = id.split("/", 2);
         if (parts.length < 2) return Optional.empty();
         try {
             PeerName owner = new PeerName(parts[0]);
             if (!trusted.isEmpty() && !trusted.contains(owner)) return Optional.empty();
-            return Optional.of(new PushedRepository(artifacts, owner, new ArtifactName(parts[1])));
+            return Optional.of(new PushedRepository(views.of(owner, new ArtifactName(parts[1]))));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // no artifact can have this name
         }

@@ -73,6 +73,10 @@ class HubRoutesTest {
                 home.home().resolve("config.toml"), "\ngateway-port = 0\n" + setting + "\n", StandardOpenOption.APPEND);
         homes.start(home, name);
         push(home, "probe", Map.of("file", name));
+        return gatewayOf(home, name);
+    }
+
+    private static String gatewayOf(CommandLineRunner home, String name) {
         String link = home.run("link", name + "/probe").out();
         return link.substring(0, link.indexOf("/links/"));
     }
@@ -357,6 +361,42 @@ class HubRoutesTest {
                 assertThat(get(url).body()).isEqualTo("one");
                 return refused.get() > 0;
             });
+        } finally {
+            homes.tracker().intercept(_ -> null);
+        }
+    }
+
+    @Test
+    void a_gateway_that_restarts_without_the_tracker_serves_what_it_served_before() throws Exception {
+        String old = hub.commit("org/offline", "main", Map.of("w", "old"));
+        succeed(anna, "import", "hf://org/offline");
+        String commit = hub.commit("org/offline", "main", Map.of("w", "new"));
+        succeed(anna, "import", "hf://org/offline");
+        push(anna, "offline", Map.of("w", "pushed"));
+        CommandLineRunner dora = homes.registered("dora");
+        String before = startGateway(dora, "dora", "gateway-trust = [\"ben\", \"anna\"]");
+        Map<String, String> files = Map.of(
+                "/org/offline/resolve/" + old + "/w",
+                "old",
+                "/org/offline/resolve/main/w",
+                "new",
+                "/anna/offline/resolve/main/w",
+                "pushed");
+        files.forEach((path, content) -> assertThat(get(before + path).body()).isEqualTo(content));
+        succeed(dora, "stop");
+
+        homes.tracker()
+                .intercept(request -> request.getTarget().contains("offline")
+                        ? FakeTracker.problem(503, "store-unavailable", "down")
+                        : null);
+        try {
+            homes.start(dora, "dora");
+            String after = gatewayOf(dora, "dora");
+
+            files.forEach((path, content) ->
+                    assertThat(get(after + path).body()).as(path).isEqualTo(content));
+            assertThat(json(after + "/api/models/org/offline/refs").findValuesAsString("targetCommit"))
+                    .containsExactly(commit);
         } finally {
             homes.tracker().intercept(_ -> null);
         }
