@@ -10,6 +10,7 @@ import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.GatewayService;
+import dev.fileswarm.agent.tracker.ProblemCode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,7 @@ public final class GatewayCommand extends AgentCommand {
         GatewaySettings settings = options.settings(invocation());
         if (config().name().isEmpty()) {
             throw CommandFailure.notAllowed(
-                    "not-signed-in",
+                    ProblemCode.NOT_SIGNED_IN,
                     "you are not registered at a tracker yet",
                     null,
                     BackgroundAgent.howToGetName(invocation()));
