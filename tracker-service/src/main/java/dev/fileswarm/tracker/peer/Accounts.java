@@ -70,7 +70,10 @@ class Accounts {
     SessionView signIn(SignInRequest request, CallerHost host) {
         PeerName name = PeerName.of(request.name());
         count(name, host);
-        PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
+        PeerDocument peer = peers.find(name).orElseGet(() -> {
+            bans.refuse(name, null); // a ban outlives the name
+            throw Presence.unknown(name);
+        });
         if (peer.key() == null)
             throw new ProblemException(
                     ErrorCode.NO_KEY, "'" + name + "' was registered without a key and cannot sign in. Use its token.");

@@ -410,6 +410,7 @@ class PeersTest {
         ann.signIn(0, 0).isProblem(403, "banned");
         operator.delete("/api/v1/peers/" + ann.name()).is(204);
         operator.delete("/api/v1/peers/" + ann.name()).isProblem(404, "unknown-peer");
+        ann.signIn(0, 0).isProblem(403, "banned");
         ann.register(0, 0).isProblem(403, "banned");
         api().post("/api/v1/peers", body("name", ann.name())).isProblem(403, "banned");
         operator.put(ban).is(204);
