@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Records the compatibility fixtures of one release: record.py CHECKOUT OUTPUT
 
-CHECKOUT is a built checkout of the release. The script runs its tracker and three agents on loopback and copies what
+CHECKOUT is a built checkout of the release. The script runs its tracker and agents on loopback and copies what
 they wrote to OUTPUT, a new folder. All keys and tokens are made for this run. Needs pymongo 4.13, as later
 versions may refuse the wire version of the embedded store.
 
@@ -9,84 +9,33 @@ versions may refuse the wire version of the embedded store.
     tracker/                   the tracker's data folder, with the journal of the embedded store
     documents.json             the same data as MongoDB documents and indexes, in canonical Extended JSON
     exchanges.json             REST requests, with the responses that the release gave from this data
-    peers/NAME/                the home, shared folder and download folder of a peer
-    recording.json             the time and folder of the recording, and the modification times of the peers' files
+    peers/NAME/                the home and the other files of a peer
+    recording.json             the time and folder of the recording, and what Git does not keep of the peers' files
+    outputs.json               commands, with their stdout and exit status; only for a release with artifacts
 
 Fixtures are recorded once and never edited.
 """
 
 import json
-import os
 import random
-import re
 import shutil
-import subprocess
+import stat
 import sys
 import time
 import urllib.request
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
+import artifacts
 from bson import json_util  # type: ignore[import-not-found]
 from pymongo import MongoClient  # type: ignore[import-not-found]
+from release import Release, wait_until
 
 WORK = Path("/tmp/fileswarm-fixture")  # agents store absolute paths, so this name ends up in the fixtures
 DOWNLOADS = ["finished.bin", "partial.bin", "paused.bin", "running.bin", "failed.bin"]
 FILE_BYTES = 4096
 LEASE_SECONDS = 30
-
-
-class Release:
-    """The launcher of the release."""
-
-    def __init__(self, checkout: Path) -> None:
-        self.launcher = checkout / "fileswarm"
-
-    def run(self, peer: str, *arguments: str, status: int = 0) -> str:
-        command = [str(self.launcher), "--home", str(home(peer)), *arguments]
-        result = subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
-        if result.returncode != status:
-            sys.exit(f"{' '.join(command)} ended with status {result.returncode}: {result.stderr}")
-        return result.stdout
-
-    @contextmanager
-    def process(self, ready: str, *arguments: str) -> Iterator[str]:
-        """Runs a command until the block ends. Yields the text in its output that matches the pattern `ready`."""
-        log = WORK / f"{time.monotonic_ns()}.log"
-        with log.open("w") as output:
-            process = subprocess.Popen([self.launcher, *arguments], stdout=output, stderr=output)
-        try:
-            wait_until(f"{ready!r} in {log}", lambda: re.search(ready, log.read_text()))
-            yield re.findall(ready, log.read_text())[0]
-        finally:
-            process.terminate()
-            process.wait()
-
-    @contextmanager
-    def tracker(self) -> Iterator[str]:
-        options = ["--port", "0", "--management-port", "0", "--data", str(WORK / "tracker")]
-        with self.process(r"tracker listening on (http\S+)", "tracker", *options) as url:
-            yield url
-
-    @contextmanager
-    def agent(self, peer: str) -> Iterator[None]:
-        with self.process("is online", "--home", str(home(peer)), "peer", peer, "--bind", "127.0.0.1"):
-            yield
-
-
-def home(peer: str) -> Path:
-    return WORK / "peers" / peer / "home"
-
-
-def wait_until(what: str, condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + 60
-    while not condition():
-        if time.monotonic() > deadline:
-            sys.exit(f"timed out waiting for {what}")
-        time.sleep(0.2)
 
 
 def call(url: str, token: str | None, method: str, path: str, body: object = None) -> dict[str, Any]:
@@ -134,16 +83,16 @@ def use_agents(release: Release, url: str) -> None:
         release.run("ann", "get", "failed.bin", "--into", str(into), "--give-up-after", "1", status=5)
 
 
-def use_rest(release: Release, url: str) -> dict[str, str]:
+def use_rest(release: Release, url: str, peers: list[str]) -> dict[str, str]:
     """Adds a name without a key, a ban and a waiting message. Returns the tokens by name."""
     tokens = {"operator": (WORK / "tracker/operator-token").read_text().strip()}
     for name in ("carol", "mallory"):
         tokens[name] = call(url, None, "POST", "/api/v1/peers", {"name": name})["response"]["token"]
     call(url, tokens["operator"], "PUT", "/api/v1/bans/mallory")
     send_message(url, tokens)
-    for peer in ("ann", "bob"):
+    for peer in peers:
         release.run(peer, "register", peer)  # signs in again
-        tokens[peer] = json.loads((home(peer) / "session.json").read_text())["token"]
+        tokens[peer] = json.loads((release.home(peer) / "session.json").read_text())["token"]
     return tokens
 
 
@@ -151,7 +100,7 @@ def send_message(url: str, tokens: dict[str, str]) -> dict[str, Any]:
     return call(url, tokens["carol"], "POST", "/api/v1/messages", {"id": "first", "to": "bob", "text": "hello bob"})
 
 
-def record_exchanges(url: str, tokens: dict[str, str]) -> list[dict[str, Any]]:
+def record_exchanges(url: str, tokens: dict[str, str], has_artifacts: bool) -> list[dict[str, Any]]:
     """Reads the stored data through the REST API. Leaves out the fields that depend on the time or version."""
     exchanges = []
 
@@ -162,20 +111,23 @@ def record_exchanges(url: str, tokens: dict[str, str]) -> list[dict[str, Any]]:
         exchanges.append(exchange)
         return exchange["response"]
 
-    add("ann", "GET", "/tracker", without=("serverTime", "version", "minVersion"))
+    add("ann", "GET", "/tracker", without=("serverTime", "version", "minVersion", "features"))
     add("ann", "GET", "/peers")
     add("ann", "GET", "/offers")
     add("ann", "GET", "/offers?q=notes")
     add("ann", "GET", "/blocks")
     add("bob", "GET", "/messages")
     add("operator", "GET", "/bans")
+    for path in artifacts.rest_paths() if has_artifacts else []:
+        add("finn", "GET", path)
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
     volatile = ("leaseUntil", "tableVersion", "credential", "credentialExpiresAt")
     add("ann", "POST", "/peers/ann/heartbeat", {}, without=volatile)
     # Only a peer with a port is listed as a holder. Nothing dials this one.
     add("ann", "PATCH", "/peers/ann", {"tcpPort": 42000}, without=("lastSeenAt",))
     for content in add("ann", "GET", "/contents")["items"]:
-        if not add("carol", "GET", f"/contents/{content['content']}/holders")["holders"]:
+        holders = add("carol", "GET", f"/contents/{content['content']}/holders")["holders"]
+        if not holders and set(content["names"]) & set(DOWNLOADS):
             sys.exit(f"the tracker lists no holder of {content['names']}")
     return exchanges
 
@@ -192,16 +144,35 @@ def dump_documents(release: Release) -> str:
 
 
 def copy_state(output: Path) -> None:
+    """Copies only regular files. Folders, links, modes and inodes go into recording.json."""
     transient = shutil.ignore_patterns("log", "*.lock", "eve")
-    for folder in ("tracker", "peers"):
-        shutil.copytree(WORK / folder, output / folder, ignore=transient)
-    files = sorted(file for file in (output / "peers").rglob("*") if file.is_file())
+    shutil.copytree(WORK / "tracker", output / "tracker", ignore=transient)
+    peers = WORK / "peers"
+    modified, attributes = {}, {}
+    for path in sorted(peers.rglob("*")):
+        name, status = path.relative_to(peers), path.lstat()
+        if transient(peers, list(name.parts)):
+            continue
+        entry: dict[str, object] = {"mode": stat.filemode(status.st_mode)}
+        if path.is_symlink():
+            entry["target"] = str(path.readlink())
+        elif path.is_file():
+            (output / "peers" / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(path, output / "peers" / name)
+            modified[str(name)] = status.st_mtime_ns
+            entry |= {"inode": status.st_ino, "changedNanos": status.st_ctime_ns}
+        attributes[str(name)] = entry
     recording = {
         "recordedAt": datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ"),
-        "peersFolder": str(WORK / "peers"),
-        "modifiedNanos": {str(file.relative_to(output / "peers")): file.stat().st_mtime_ns for file in files},
+        "peersFolder": str(peers),
+        "modifiedNanos": modified,
+        "attributes": attributes,
     }
-    (output / "recording.json").write_text(json.dumps(recording, indent=2) + "\n")
+    write_json(output / "recording.json", recording)
+
+
+def write_json(file: Path, value: object) -> None:
+    file.write_text(json.dumps(value, indent=2) + "\n")
 
 
 def main() -> None:
@@ -213,19 +184,23 @@ def main() -> None:
             sys.exit(f"{folder} exists already; remove it first")
     WORK.mkdir(mode=0o700)
     output.mkdir(parents=True)
-    os.environ["FILESWARM_NO_BUILD"] = "1"
-    release = Release(checkout)
+    release = Release(checkout, WORK)
 
     shutil.copy(checkout / "openapi/tracker.yaml", output / "openapi.yaml")
     (output / "help.jsonl").write_text(release.run("ann", "help", "--json"))
+    has_artifacts = release.has_artifacts
     with release.tracker() as url:
         use_agents(release, url)
-        tokens = use_rest(release, url)
-        time.sleep(LEASE_SECONDS + 3)  # everybody is offline, so that no response depends on a lease
+        if has_artifacts:
+            artifacts.use_agents(release, url)
+        tokens = use_rest(release, url, ["ann", "bob", "finn"] if has_artifacts else ["ann", "bob"])
+        time.sleep(LEASE_SECONDS + 3)  # all peers are offline, so that no response depends on a lease
     copy_state(output)
     (output / "documents.json").write_text(dump_documents(release) + "\n")
-    with release.tracker() as url:
-        (output / "exchanges.json").write_text(json.dumps(record_exchanges(url, tokens), indent=2) + "\n")
+    with release.tracker(int(url.rpartition(":")[2])):  # on the port that the homes know
+        write_json(output / "exchanges.json", record_exchanges(url, tokens, has_artifacts))
+        if has_artifacts:
+            write_json(output / "outputs.json", artifacts.record_outputs(release))
     shutil.rmtree(WORK)
 
 

@@ -1,17 +1,19 @@
 package dev.fileswarm.tracker;
 
 import java.io.IOException;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Today's tracker starts on a MongoDB or FerretDB that holds the documents and indexes of the released tracker. */
+/** Today's tracker starts on a MongoDB or FerretDB that holds the documents and indexes of each released tracker. */
 @OnGivenStore
 class ReleasedDocumentsOnGivenStoreTest {
-    @Test
-    void the_tracker_responds_as_the_release_did() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void the_tracker_responds_as_the_release_did(ReleasedTracker release) throws IOException {
         try (GivenStore store = GivenStore.fresh()) {
-            ReleasedTracker.restoreInto(store.uri());
-            try (TestTracker tracker = ReleasedTracker.startOn(store.uri())) {
-                ReleasedTracker.assertRespondsAsReleased(tracker);
+            release.restoreInto(store.uri());
+            try (TestTracker tracker = release.startOn(store.uri())) {
+                release.assertRespondsAsReleased(tracker);
             }
         }
     }

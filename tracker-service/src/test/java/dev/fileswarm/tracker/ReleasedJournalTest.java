@@ -15,15 +15,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.util.FileSystemUtils;
 
-/** Today's tracker opens the data folder that the released tracker wrote. */
+/** Today's tracker opens the data folder that each released tracker wrote. */
+@ParameterizedClass
+@EnumSource(ReleasedTracker.class)
 class ReleasedJournalTest {
+    @Parameter
+    ReleasedTracker release;
+
     private EmbeddedStore store;
 
     @BeforeEach
     void openCopyOfReleasedFolder(@TempDir Path folder) throws IOException {
-        FileSystemUtils.copyRecursively(ReleasedTracker.FIXTURES.resolve("tracker"), folder);
+        FileSystemUtils.copyRecursively(release.fixture("tracker"), folder);
         store = EmbeddedStore.open(DataFolder.open(folder).store());
     }
 
@@ -34,7 +42,7 @@ class ReleasedJournalTest {
 
     @Test
     void the_journal_replays_to_the_released_documents_and_indexes() throws IOException {
-        BsonDocument released = ReleasedTracker.collections();
+        BsonDocument released = release.collections();
         try (MongoClient client = MongoClients.create(store.connectionString())) {
             MongoDatabase database = client.getDatabase(Options.DATABASE);
 
@@ -53,8 +61,8 @@ class ReleasedJournalTest {
 
     @Test
     void the_tracker_responds_as_the_release_did() {
-        try (TestTracker tracker = ReleasedTracker.startOn(store.connectionString() + "/" + Options.DATABASE)) {
-            ReleasedTracker.assertRespondsAsReleased(tracker);
+        try (TestTracker tracker = release.startOn(store.connectionString() + "/" + Options.DATABASE)) {
+            release.assertRespondsAsReleased(tracker);
         }
     }
 }

@@ -19,23 +19,34 @@ import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.bson.BsonValue;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The data that the released tracker stored, and the responses that it gave from it. See compatibility/record.py. */
-public final class ReleasedTracker {
-    public static final Path FIXTURES = Path.of("..", "compatibility", "8ed057a2");
+/** The data that a released tracker stored, and the responses that it gave from it. See compatibility/record.py. */
+public enum ReleasedTracker {
+    FIRST("8ed057a2"),
+    SECOND("5dbcfcf4");
 
-    private ReleasedTracker() {}
+    private final String commit;
+
+    ReleasedTracker(String commit) {
+        this.commit = commit;
+    }
+
+    public Path fixture(String name) {
+        return Path.of("..", "compatibility", commit, name);
+    }
 
     /** By collection: an object with the arrays "indexes" and "documents". */
-    static BsonDocument collections() throws IOException {
-        return BsonDocument.parse(Files.readString(FIXTURES.resolve("documents.json")));
+    BsonDocument collections() throws IOException {
+        return BsonDocument.parse(Files.readString(fixture("documents.json")));
     }
 
     /** Creates the released indexes and documents in an empty database. */
-    static void restoreInto(String uri) throws IOException {
+    public void restoreInto(String uri) throws IOException {
         try (MongoClient client = MongoClients.create(uri)) {
             MongoDatabase database = client.getDatabase(new ConnectionString(uri).getDatabase());
             collections().forEach((name, dump) -> restore(database, name, dump.asDocument()));
@@ -59,17 +70,21 @@ public final class ReleasedTracker {
     }
 
     /** Starts today's tracker on a store with the released data. */
-    static TestTracker startOn(String uri) {
-        TestTracker tracker = TestTracker.startOn(uri, Map.of(), ClockAtRecording.class);
+    public TestTracker startOn(String uri) {
+        String recordedAt = Api.JSON
+                .readTree(fixture("recording.json"))
+                .required("recordedAt")
+                .asString();
+        TestTracker tracker =
+                TestTracker.startOn(uri, Map.of(ClockAtRecording.PROPERTY, recordedAt), ClockAtRecording.class);
         tracker.bean(Operators.class)
-                .admit(OperatorToken.in(new DataFolder(FIXTURES.resolve("tracker")))
-                        .text());
+                .admit(OperatorToken.in(new DataFolder(fixture("tracker"))).text());
         return tracker;
     }
 
     /** Repeats the recorded requests in order. A response may have more fields than the released one. */
-    static void assertRespondsAsReleased(TestTracker tracker) {
-        JsonNode exchanges = Api.JSON.readTree(FIXTURES.resolve("exchanges.json"));
+    public void assertRespondsAsReleased(TestTracker tracker) {
+        JsonNode exchanges = Api.JSON.readTree(fixture("exchanges.json"));
         assertThat(exchanges).isNotEmpty();
         for (JsonNode exchange : exchanges) {
             Api.Answer answer = tracker.api()
@@ -96,15 +111,19 @@ public final class ReleasedTracker {
     }
 
     /** Sets the clock back before any sweeper runs, so that the recorded tokens and messages have not expired. */
-    static final class ClockAtRecording implements BeanPostProcessor {
+    static final class ClockAtRecording implements BeanPostProcessor, EnvironmentAware {
+        static final String PROPERTY = "test.recorded-at";
+
+        private Instant recordedAt;
+
+        @Override
+        public void setEnvironment(Environment environment) {
+            recordedAt = Instant.parse(environment.getRequiredProperty(PROPERTY));
+        }
+
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
-            if (bean instanceof TestClock clock) {
-                JsonNode recording = Api.JSON.readTree(FIXTURES.resolve("recording.json"));
-                Instant recordedAt =
-                        Instant.parse(recording.required("recordedAt").asString());
-                clock.advance(Duration.between(clock.instant(), recordedAt));
-            }
+            if (bean instanceof TestClock clock) clock.advance(Duration.between(clock.instant(), recordedAt));
             return bean;
         }
     }

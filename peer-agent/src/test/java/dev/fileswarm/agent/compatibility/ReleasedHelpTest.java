@@ -11,23 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Every command line that the release's {@code help --json} described is still valid. */
+/** Every command line that a release's {@code help --json} described is still valid. */
 class ReleasedHelpTest {
     /** Stands for the last line of the help, which has no name and lists the options of all commands. */
     private static final String GLOBAL = "(global)";
 
-    @Test
-    void the_help_has_no_breaking_change(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void the_help_has_no_breaking_change(Release release, @TempDir Path folder) throws IOException {
         String current = new CommandLineRunner(folder).run("help", "--json").out();
 
-        assertThat(breakingChanges(released(), current))
+        assertThat(breakingChanges(help(release), current))
                 .as("changes that break scripts; see \"Compatibility\" in CONTRIBUTING.md")
                 .isEmpty();
     }
@@ -46,12 +47,14 @@ class ReleasedHelpTest {
         "arguments":[{           ; "arguments":[],"other":[{ ; block argument 1: removed
         """)
     void a_breaking_change_is_found(String text, String replacement, String finding) throws IOException {
-        assertThat(breakingChanges(released(), released().replace(text, replacement)))
+        String released = help(Release.FIRST);
+
+        assertThat(breakingChanges(released, released.replace(text, replacement)))
                 .contains(finding);
     }
 
-    private static String released() throws IOException {
-        return Files.readString(ReleasedPeers.FIXTURES.resolve("help.jsonl"));
+    private static String help(Release release) throws IOException {
+        return Files.readString(release.fixture("help.jsonl"));
     }
 
     private static List<String> breakingChanges(String released, String current) {

@@ -8,27 +8,29 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The committed contract keeps what the released one promised. {@link ContractTest} ties it to the running tracker. */
+/** The committed contract keeps what the released ones promised. {@link ContractTest} ties it to the running tracker. */
 class ReleasedContractTest {
     private static JsonNode released;
 
     @BeforeAll
     static void readReleasedContract() throws IOException {
-        released = read(ReleasedTracker.FIXTURES.resolve("openapi.yaml"));
+        released = read(ReleasedTracker.FIRST.fixture("openapi.yaml"));
     }
 
-    @Test
-    void the_contract_has_no_breaking_change() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void the_contract_has_no_breaking_change(ReleasedTracker release) throws IOException {
         JsonNode current = read(Path.of("..", "openapi", "tracker.yaml"));
 
-        assertThat(BreakingChanges.between(released, current)).isEmpty();
+        assertThat(BreakingChanges.between(read(release.fixture("openapi.yaml")), current))
+                .isEmpty();
     }
 
     @ParameterizedTest

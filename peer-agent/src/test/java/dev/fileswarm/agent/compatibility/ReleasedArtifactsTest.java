@@ -1,0 +1,195 @@
+package dev.fileswarm.agent.compatibility;
+
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.transfer.Await;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Today's agent uses the trees, downloads, subscriptions and gateway cache that a release stored. See compatibility/artifacts.py. */
+class ReleasedArtifactsTest {
+    private static final int CHUNK_BYTES = 256 * 1024;
+
+    @TempDir
+    Path folder;
+
+    private ReleasedCluster cluster;
+
+    @BeforeEach
+    void restore() throws Exception {
+        cluster = new ReleasedCluster(Release.SECOND, folder);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        cluster.stop();
+    }
+
+    @Test
+    void pushed_trees_and_snapshots_are_served_and_an_unchanged_folder_makes_no_version() {
+        cluster.startAgent("dora");
+
+        assertServesBothVersionsOfApp();
+        assertThat(fields(cluster.run("dora", "push", "app", "app"), "result", "reference", "created", "bytesRead"))
+                .containsExactly("dora/app:v2 false 0");
+    }
+
+    @Test
+    void the_live_and_kept_versions_of_a_subscription_are_served() {
+        cluster.startAgent("finn");
+        cluster.run("finn", "unsubscribe", "dora/*:stable");
+        cluster.run(
+                "finn",
+                "withdraw",
+                folder.resolve("finn/app").toString(),
+                folder.resolve("finn/srv/archive").toString());
+
+        assertServesBothVersionsOfApp();
+    }
+
+    @Test
+    void a_version_that_a_writer_signed_is_served() {
+        cluster.startAgent("gus");
+
+        get("dora/note", "note");
+
+        assertThat(folder.resolve("bob/note")).hasContent("pushed by a writer");
+    }
+
+    @Test
+    void a_received_tree_is_updated_in_place() throws IOException {
+        Path common = folder.resolve("finn/app/lib/common");
+        Object inode = Files.getAttribute(common, "unix:ino");
+        cluster.startAgent("dora");
+
+        cluster.run("finn", "get", "dora/app", "--give-up-after", "30");
+
+        assertThat(folder.resolve("finn/app/config")).hasContent("version 2");
+        assertThat(Files.getAttribute(common, "unix:ino")).isEqualTo(inode);
+    }
+
+    @Test
+    void a_part_of_a_tree_is_served() {
+        cluster.startAgent("gus");
+
+        cluster.run("bob", "get", "dora/data", "--include", "first", "--give-up-after", "30");
+
+        assertThat(folder.resolve("bob/data/first")).hasSameBinaryContentAs(folder.resolve("dora/data/first"));
+    }
+
+    @Test
+    void stored_downloads_resume_with_their_options_and_fetch_only_what_is_missing() throws IOException {
+        cluster.startAgent("dora");
+        cluster.startAgent("finn");
+        cluster.awaitDownloads("finn");
+
+        List<JsonNode> downloads = cluster.run("finn", "downloads");
+        assertThat(fields(downloads, "download", "name", "state"))
+                .containsExactlyInAnyOrder("app finished", "copy.txt finished", "data finished");
+        assertThat(folder.resolve("finn/copy.txt")).hasSameBinaryContentAs(folder.resolve("dora/manual.txt"));
+        Path data = folder.resolve("finn/in/data");
+        assertThat(data.toFile().list()).containsExactlyInAnyOrder("first", "second");
+        for (String name : List.of("first", "second")) {
+            assertThat(data.resolve(name))
+                    .hasSameBinaryContentAs(folder.resolve("dora/data").resolve(name));
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve(name))))
+                    .isEqualTo("rw-r-----");
+        }
+        assertThat(downloads)
+                .filteredOn(line -> line.path("name").asString("").equals("data"))
+                .singleElement()
+                .satisfies(line ->
+                        assertThat(line.requiredAt("/report/bytes").asInt()).isBetween(1, CHUNK_BYTES - 1));
+    }
+
+    @Test
+    void subscriptions_keep_their_options_and_state_without_running_a_hook() throws InterruptedException {
+        cluster.startAgent("finn");
+        Await.until(() -> !cluster.tracker().assignments.lastReport().isEmpty());
+        List<JsonNode> subscriptions = cluster.awaitSubscriptions("finn");
+
+        assertThat(fields(
+                        subscriptions,
+                        "subscription",
+                        "reference",
+                        "state",
+                        "liveVersion",
+                        "wantedVersion",
+                        "keep",
+                        "configured"))
+                .containsExactlyInAnyOrder(
+                        "dora/app live 2 2 3 false",
+                        "dora/model failed 1 2 2 false",
+                        "dora/*:stable live 1 1 2 false",
+                        "dora/note live 1 1 2 true");
+        assertThat(fields(subscriptions, "subscription", "reason")).anyMatch(reason -> reason.contains("bad weights"));
+        cluster.stopAgent("finn");
+        Path srv = folder.resolve("finn/srv");
+        assertThat(srv.resolve("app/hook-runs")).hasContent("v1\nv2");
+        assertThat(srv.resolve("app/current/config")).hasContent("version 2");
+        assertThat(srv.resolve("app/versions/v1/config")).hasContent("version 1");
+        assertThat(srv.resolve("model/hook-runs")).hasContent("v1\nv2\nv1");
+        assertThat(srv.resolve("model/current/weights")).hasContent("good");
+    }
+
+    @Test
+    void a_halted_rollout_still_gives_the_previous_version() {
+        cluster.startAgent("dora");
+
+        get("dora/model", "model");
+
+        assertThat(folder.resolve("bob/model/weights")).hasContent("good");
+    }
+
+    @Test
+    void the_gateway_answers_from_its_cache_while_no_holder_is_online() throws Exception {
+        cluster.startAgent("dora"); // lists its offers
+        Await.until(() -> cluster.tracker().offersOf("dora").contains("poster.txt"));
+        cluster.stopAgent("dora");
+        cluster.startAgent("gus", "gateway", "--port", "0");
+        Await.until(() -> cluster.commandLine("gus").run("link", "poster.txt").status() == 0);
+        URI gateway = URI.create(join(cluster.run("gus", "link", "poster.txt").getLast(), "url"));
+
+        assertThat(read(gateway.resolve("/artifacts/dora/app/v2/config"))).isEqualTo("version 2\n");
+        assertThat(read(gateway.resolve("/files/poster.txt")))
+                .isEqualTo(Files.readString(folder.resolve("dora/poster.txt")));
+    }
+
+    private static String read(URI url) throws IOException {
+        try (InputStream body = url.toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private void assertServesBothVersionsOfApp() {
+        for (int version = 1; version <= 2; version++) {
+            Path copy = get("dora/app:v" + version, "v" + version);
+
+            assertThat(copy.resolve("config")).hasContent("version " + version);
+            assertThat(copy.resolve("link"))
+                    .isSymbolicLink()
+                    .hasSameBinaryContentAs(folder.resolve("dora/app/lib/common"));
+            assertThat(copy.resolve("run")).isExecutable();
+            assertThat(copy.resolve("empty")).isEmptyDirectory();
+        }
+    }
+
+    /** bob holds no tree. */
+    private Path get(String reference, String name) {
+        cluster.run("bob", "get", reference, "-o", name, "--give-up-after", "30");
+        return folder.resolve("bob").resolve(name);
+    }
+}

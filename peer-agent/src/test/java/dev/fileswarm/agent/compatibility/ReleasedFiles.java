@@ -1,0 +1,128 @@
+package dev.fileswarm.agent.compatibility;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
+import org.h2.mvstore.type.ByteArrayDataType;
+import org.h2.mvstore.type.DataType;
+import org.h2.mvstore.type.StringDataType;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Restores the peers' recorded files as if the release had written them in another folder. It works on the raw bytes, so that nothing
+ * passes through today's codecs before the agent reads it.
+ */
+final class ReleasedFiles {
+    /** An entry of a tree's table of file identities: size, mtime, ctime and inode. */
+    private static final int IDENTITY_BYTES = 32;
+
+    private static final int CTIME_OFFSET = 16;
+    private static final int INODE_OFFSET = 24;
+
+    private final Release release;
+    private final Path folder;
+    private final JsonNode recording;
+
+    /** By recorded inode. */
+    private final Map<Long, Restored> restored = new HashMap<>();
+
+    private record Restored(Path file, long recordedCtimeNanos) {}
+
+    private ReleasedFiles(Release release, Path folder) {
+        this.release = release;
+        this.folder = folder;
+        this.recording = release.read("recording.json");
+    }
+
+    static void restore(Release release, Path folder) throws IOException {
+        new ReleasedFiles(release, folder).restore();
+    }
+
+    private void restore() throws IOException {
+        JsonNode attributes = recording.path("attributes"); // the first release's recording has only files and mtimes
+        for (Map.Entry<String, JsonNode> entry : attributes.properties()) {
+            Path path = folder.resolve(entry.getKey());
+            JsonNode recorded = entry.getValue();
+            if (recorded.has("target"))
+                Files.createSymbolicLink(path, Path.of(recorded.get("target").asString()));
+            else if (!recorded.has("inode")) setMode(Files.createDirectory(path), recorded);
+        }
+        JsonNode files = recording.required("modifiedNanos");
+        for (String name : files.propertyNames())
+            restoreFile(name, attributes.path(name), files.get(name).asLong());
+        for (String name : files.propertyNames()) {
+            if (name.endsWith("identities")) translateIdentities(folder.resolve(name));
+        }
+    }
+
+    private void restoreFile(String name, JsonNode attributes, long mtimeNanos) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        if (attributes.has("inode")) {
+            Restored first = restored.putIfAbsent(
+                    attributes.get("inode").asLong(),
+                    new Restored(file, attributes.required("changedNanos").asLong()));
+            if (first != null) {
+                Files.createLink(file, first.file());
+                return;
+            }
+        }
+        Files.write(file, Files.readAllBytes(release.fixture("peers").resolve(name)));
+        if (name.endsWith(".toml") || name.endsWith(".json")) Files.writeString(file, relocate(Files.readString(file)));
+        if (name.endsWith("catalogue.mv")) relocateCatalogue(file);
+        setMode(file, attributes);
+        Files.setLastModifiedTime(file, FileTime.from(mtimeNanos, TimeUnit.NANOSECONDS));
+    }
+
+    private static void setMode(Path path, JsonNode attributes) throws IOException {
+        String mode = attributes.path("mode").asString("-rw-------");
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode.substring(1)));
+    }
+
+    /** Inodes and ctimes cannot be set, so the table gets the new ones wherever it had the recorded ones. */
+    private void translateIdentities(Path table) throws IOException {
+        ByteBuffer entries = ByteBuffer.wrap(Files.readAllBytes(table));
+        for (int at = 0; at < entries.capacity(); at += IDENTITY_BYTES) {
+            Restored now = restored.get(entries.getLong(at + INODE_OFFSET));
+            if (now == null) continue;
+            entries.putLong(at + INODE_OFFSET, (long) Files.getAttribute(now.file(), "unix:ino"));
+            if (entries.getLong(at + CTIME_OFFSET) == now.recordedCtimeNanos()) {
+                FileTime ctime = (FileTime) Files.getAttribute(now.file(), "unix:ctime");
+                entries.putLong(at + CTIME_OFFSET, ctime.to(TimeUnit.NANOSECONDS));
+            }
+        }
+        Files.write(table, entries.array());
+    }
+
+    private String relocate(String text) {
+        return text.replace(recording.required("peersFolder").asString(), folder.toString());
+    }
+
+    private void relocateCatalogue(Path file) {
+        try (MVStore store = new MVStore.Builder().fileName(file.toString()).open()) {
+            for (String name : List.of("shared", "downloads")) {
+                relocateMap(store, name, ByteArrayDataType.INSTANCE, UnaryOperator.identity());
+            }
+            relocateMap(store, "values", StringDataType.INSTANCE, this::relocate);
+        }
+    }
+
+    private <V> void relocateMap(MVStore store, String name, DataType<V> type, UnaryOperator<V> values) {
+        MVMap<String, V> map = store.openMap(
+                name,
+                new MVMap.Builder<String, V>().keyType(StringDataType.INSTANCE).valueType(type));
+        Map<String, V> entries = new HashMap<>(map);
+        map.clear();
+        entries.forEach((key, value) -> map.put(relocate(key), values.apply(value)));
+    }
+}
