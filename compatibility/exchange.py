@@ -1,0 +1,137 @@
+#!/usr/bin/env python3
+"""Checks that released agents work with the current one: exchange.py CURRENT RELEASED...
+
+Each argument is a built checkout. With each checkout's tracker in turn, the script starts one agent of every checkout
+on loopback. The current agent then exchanges files with each released one, in both directions. Where the tracker and
+the released agent have artifacts, they also exchange trees and roll them out. The first failure ends the script with
+status 1 and keeps the homes and logs.
+"""
+
+import json
+import random
+import shutil
+import sys
+import tempfile
+from contextlib import ExitStack
+from dataclasses import dataclass
+from pathlib import Path
+
+from release import Release
+
+FILE_BYTES = 1_500_000  # several chunks
+GIVE_UP = ("--give-up-after", "120")
+WAIT = ("--wait", "--timeout", "2m")
+
+
+@dataclass(frozen=True)
+class Machine:
+    name: str
+    release: Release
+
+    @property
+    def folder(self) -> Path:
+        return self.release.folder(self.name)
+
+    def run(self, *arguments: str, status: int = 0) -> str:
+        return self.release.run(self.name, *arguments, status=status)
+
+
+def contents(root: Path) -> dict[Path, object]:
+    """What a tree keeps of each entry."""
+
+    def describe(path: Path) -> object:
+        if path.is_symlink():
+            return path.readlink()
+        return "folder" if path.is_dir() else (path.read_bytes(), path.stat().st_mode & 0o100)
+
+    return {path.relative_to(root): describe(path) for path in root.rglob("*")}
+
+
+def require(condition: bool, problem: str) -> None:
+    if not condition:
+        sys.exit(problem)
+
+
+def send_file(sender: Machine, receiver: Machine) -> None:
+    name = f"{sender.name}-to-{receiver.name}.bin"
+    data = random.Random(name).randbytes(FILE_BYTES)
+    (sender.folder / name).write_bytes(data)
+    sender.run("offer", name)
+    receiver.run("get", name, *GIVE_UP)
+    require((receiver.folder / name).read_bytes() == data, f"{receiver.folder / name} differs from the offer")
+
+
+def send_tree(publisher: Machine, receiver: Machine) -> None:
+    """Downloads and updates a tree, and takes a subscription through a rollout, a halted one and a rollback."""
+    name = f"{publisher.name}-to-{receiver.name}"
+    reference = f"{publisher.name}/{name}"
+    source, copy, current = publisher.folder / name, receiver.folder / name, receiver.folder / f"srv/{name}/current"
+    (source / "empty").mkdir(parents=True)
+    (source / "weights").write_bytes(random.Random(name).randbytes(FILE_BYTES))
+    (source / "link").symlink_to("weights")
+    (source / "health").touch(mode=0o755)
+
+    def push(health: str, *options: str, status: int = 0) -> dict[Path, object]:
+        (source / "health").write_text(health)
+        publisher.run("push", name, name, "--snapshot", *options, status=status)
+        return contents(source)
+
+    def expect(folder: Path, version: dict[Path, object], step: str) -> None:
+        require(contents(folder) == version, f"{folder} is not the expected version after {step}")
+
+    first = push("good 1")
+    receiver.run("get", reference, *GIVE_UP)
+    expect(copy, first, "a download")
+    # The subscription gets this version from the copy, and the next one from the publisher.
+    receiver.run("subscribe", reference, "--into", f"srv/{name}", "--on-update", "grep -q good current/health", *WAIT)
+    expect(current, first, "subscribing")
+
+    (source / "added").write_bytes(random.Random(reference).randbytes(FILE_BYTES))
+    second = push("good 2", "--canary", "1", *WAIT)
+    expect(current, second, "a rollout")
+
+    push("bad", "--canary", "1", *WAIT, status=1)
+    result = receiver.run("rollout", "status", reference, "--json").splitlines()[-1]
+    phase = json.loads(result)["rollout"]["phase"]
+    require(phase == "halted", f"the rollout of {reference} is {phase} after its canary has failed")
+    expect(current, second, "a failed hook")
+    receiver.run("get", reference, *GIVE_UP)
+    expect(copy, second, "an update during a halted rollout")
+
+    publisher.run("rollback", name, *WAIT)
+    expect(current, second, "a rollback")
+
+
+def check(checkouts: list[Path], tracker_index: int) -> None:
+    work = Path(tempfile.mkdtemp(prefix="fileswarm-exchange-"))
+    current, *released = machines = [
+        Machine(f"release{index}" if index else "current", Release(checkout, work))
+        for index, checkout in enumerate(checkouts)
+    ]
+    tracker = machines[tracker_index].release
+    print(f"tracker of {checkouts[tracker_index]}, working in {work}", flush=True)
+    with ExitStack() as running:
+        url = running.enter_context(tracker.tracker())
+        for machine in machines:
+            machine.run("join", url, "--name", machine.name)
+            running.enter_context(machine.release.agent(machine.name))
+        for machine, checkout in zip(released, checkouts[1:], strict=True):
+            has_trees = tracker.has_artifacts and machine.release.has_artifacts
+            for sender, receiver in ((current, machine), (machine, current)):
+                send_file(sender, receiver)
+                if has_trees:
+                    send_tree(sender, receiver)
+            print(f"  ok: {'files, trees and rollouts' if has_trees else 'files'} with {checkout}", flush=True)
+    shutil.rmtree(work)
+
+
+def main() -> None:
+    if len(sys.argv) < 3:
+        sys.exit(__doc__)
+    checkouts = [Path(argument) for argument in sys.argv[1:]]
+    for index in range(len(checkouts)):
+        check(checkouts, index)
+
+
+if __name__ == "__main__":
+    main()
