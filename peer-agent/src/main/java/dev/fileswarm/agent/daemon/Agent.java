@@ -35,6 +35,7 @@ import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.RolloutsService;
 import dev.fileswarm.agent.service.SearchRequest;
 import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.service.SubscriptionsService;
@@ -173,7 +174,7 @@ public final class Agent implements AgentService, AutoCloseable {
             this.services = DownloadServices.open(
                     settings,
                     new DownloadServices.Storage(catalogue, library, sharedFiles, shares, sharedTrees),
-                    new DownloadServices.Network(tracker, artifacts, people, pool, meetings, traffic),
+                    new DownloadServices.Network(tracker, artifacts, people, pool, meetings, traffic, duplicate),
                     told,
                     opened);
             this.jobs = services.jobs();
@@ -366,6 +367,11 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public TreesService trees() {
         return services.trees();
+    }
+
+    @Override
+    public RolloutsService rollouts() {
+        return new OwnSource(tracker, sharedTrees, duplicate, settings.name()).rollouts();
     }
 
     @Override

@@ -50,7 +50,8 @@ record DownloadServices(
             People people,
             PeerPool pool,
             Meetings meetings,
-            Traffic traffic) {}
+            Traffic traffic,
+            DuplicateIdentity duplicate) {}
 
     /** Assembles the parts, and adds those that need closing to {@code opened}. */
     static DownloadServices open(
@@ -79,7 +80,8 @@ record DownloadServices(
                         new ShrinkGuard(network.tracker().artifacts(), settings.name())),
                 artifacts,
                 indexes,
-                new TreeEstimates(indexes, held));
+                new TreeEstimates(indexes, held),
+                network.duplicate());
         StreamDownloads streams =
                 new StreamDownloads(transfers, indexes, settings.storeFolder().resolve("streams"));
 

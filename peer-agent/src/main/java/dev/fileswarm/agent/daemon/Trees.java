@@ -5,6 +5,7 @@ import dev.fileswarm.agent.download.targets.TreeEstimates;
 import dev.fileswarm.agent.download.targets.TreeIndexes;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactTag;
@@ -29,12 +30,19 @@ import org.jspecify.annotations.NullMarked;
 
 /** The agent's side of {@link TreesService}. */
 @NullMarked
-record Trees(TreePublisher publisher, Artifacts artifacts, TreeIndexes indexes, TreeEstimates estimates)
+record Trees(
+        TreePublisher publisher,
+        Artifacts artifacts,
+        TreeIndexes indexes,
+        TreeEstimates estimates,
+        DuplicateIdentity duplicate)
         implements TreesService {
     @Override
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> publisher.push(request, listener));
+        PushReport report = DiskProblems.explaining(() -> publisher.push(request, listener));
+        duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
+        return report;
     }
 
     @Override

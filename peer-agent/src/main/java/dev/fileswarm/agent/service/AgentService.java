@@ -54,6 +54,9 @@ public interface AgentService {
     /** Artifacts: folders and files with versions. */
     TreesService trees();
 
+    /** The progress of rollouts. */
+    RolloutsService rollouts();
+
     /** Folders that follow a tag. */
     SubscriptionsService subscriptions();
 

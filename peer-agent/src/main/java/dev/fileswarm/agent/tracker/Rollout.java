@@ -6,6 +6,8 @@ import dev.fileswarm.agent.model.Reference;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * The last move of a tag and how far its subscribers are, as the tracker reports it. Nothing in it is signed.
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record Rollout(
-        PeerName owner,
+        @JsonSerialize(using = ToStringSerializer.class) PeerName owner,
         ArtifactName name,
         String tag,
         long counter,

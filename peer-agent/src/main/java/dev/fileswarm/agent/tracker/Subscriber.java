@@ -4,6 +4,8 @@ import dev.fileswarm.agent.model.PeerName;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * One subscriber's state in a rollout, as the subscriber reported it.
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record Subscriber(
-        PeerName peer,
+        @JsonSerialize(using = ToStringSerializer.class) PeerName peer,
         String state,
         boolean online,
         boolean required,

@@ -20,6 +20,9 @@ public final class ScriptedRollouts {
     private int attempt;
     private boolean keepsHistory = true;
 
+    /** The state of each tag that the list of rollouts has. */
+    private final Map<String, Step> listed = new LinkedHashMap<>();
+
     /** By the counter of the move. */
     private final Map<Long, String> outcomes = new HashMap<>();
 
@@ -27,7 +30,7 @@ public final class ScriptedRollouts {
      * One state of a rollout.
      *
      * @param subscribers each is {@code NAME STATE [REASON]}. Names that start with "canary" are canaries, and those that start
-     *     with "late" were offline at the start.
+     *     with "late" were offline at the start. Those that start with "ahead" run v99.
      */
     public record Step(String phase, List<String> subscribers) {
         /** The tracker answers 503. */
@@ -52,6 +55,11 @@ public final class ScriptedRollouts {
         return script.isEmpty();
     }
 
+    /** Adds a tag, such as {@code anna/model:stable}, to the list of rollouts. */
+    public synchronized void list(String tag, Step state) {
+        listed.put(tag, state);
+    }
+
     /** Answers like a tracker of a release without the history of moves. */
     public synchronized void keepNoHistory() {
         keepsHistory = false;
@@ -63,16 +71,25 @@ public final class ScriptedRollouts {
     }
 
     synchronized Object get(HttpUrl url, List<String> path) {
+        if (path.size() == 1) {
+            String prefix = url.queryParameter("owner") + "/" + url.queryParameter("name") + ":";
+            return FakeTracker.page(
+                    url,
+                    listed.keySet().stream()
+                            .filter(tag -> tag.startsWith(prefix))
+                            .<Object>map(tag -> rollout(List.of(("/" + tag).split("[/:]", 4)), listed.get(tag)))
+                            .toList());
+        }
         if (path.getLast().equals("moves")) return FakeTracker.page(url, List.copyOf(moves(path)));
-        if (path.getLast().equals("subscribers")) return FakeTracker.page(url, List.copyOf(subscribers()));
+        if (path.getLast().equals("subscribers")) return FakeTracker.page(url, List.copyOf(subscribers(step)));
         if (!script.isEmpty()) step = script.removeFirst();
         if (step.equals(Step.OUTAGE)) throw new FakeTracker.Refusal(503, "store-unavailable");
-        return rollout(path);
+        return rollout(path, step);
     }
 
     synchronized Object retry(List<String> path) {
         attempt++;
-        return rollout(path);
+        return rollout(path, step);
     }
 
     private List<Map<String, Object>> moves(List<String> path) {
@@ -88,9 +105,9 @@ public final class ScriptedRollouts {
         return moves;
     }
 
-    private Map<String, Object> rollout(List<String> path) {
+    private Map<String, Object> rollout(List<String> path, Step step) {
         SignedTag move = artifacts.lastMove(path.get(1), path.get(2), path.get(3));
-        List<Map<String, Object>> subscribers = subscribers();
+        List<Map<String, Object>> subscribers = subscribers(step);
         Map<String, Long> counts = new HashMap<>();
         STATES.forEach(state -> counts.put(state, in(subscribers, state).count()));
         boolean isPending = subscribers.stream()
@@ -112,7 +129,7 @@ public final class ScriptedRollouts {
         return subscribers.stream().filter(row -> row.get("state").equals(state));
     }
 
-    private List<Map<String, Object>> subscribers() {
+    private static List<Map<String, Object>> subscribers(Step step) {
         return step.subscribers().stream().map(ScriptedRollouts::subscriber).toList();
     }
 
@@ -124,6 +141,7 @@ public final class ScriptedRollouts {
         row.put("canary", words[0].startsWith("canary"));
         if (words[1].equals("downloading"))
             row.putAll(Map.of("bytesDone", 60, "bytesTotal", 100, "bytesPerSecond", 112_000_000, "liveVersion", 1));
+        if (words[0].startsWith("ahead")) row.put("liveVersion", 99);
         if (words.length > 2) row.put("reason", words[2]);
         return row;
     }

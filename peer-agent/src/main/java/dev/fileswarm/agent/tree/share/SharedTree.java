@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,9 @@ final class SharedTree implements ContentSource {
     private volatile boolean isDoubted;
 
     private volatile boolean wasRead;
+
+    /** The file whose change was noticed last; null while the copy is intact. */
+    private volatile @Nullable String changedFile;
 
     // Used by the thread that calls check().
     private final Map<Integer, FileIdentity> rejected = new HashMap<>();
@@ -105,6 +109,10 @@ final class SharedTree implements ContentSource {
                 copy.missingSinceMillis() == 0 ? metadata.stream().map(MetadataSource::hold) : Stream.empty();
         return Stream.concat(ofMetadata, Stream.of(new Hold(this, Hold.Reason.TREE)))
                 .toList();
+    }
+
+    Optional<String> changedFile() {
+        return Optional.ofNullable(changedFile);
     }
 
     LeasedCopy lease() throws IOException {
@@ -207,6 +215,7 @@ final class SharedTree implements ContentSource {
             if (chunks.equals(held)) return;
             wasIntact = held.equals(copy.chunks());
             held = chunks;
+            if (changedPath != null || held.equals(copy.chunks())) changedFile = changedPath;
         }
         listener.heldChanged(this, wasIntact ? changedPath : null);
     }

@@ -176,6 +176,17 @@ public final class SharedTrees implements AutoCloseable {
         }
     }
 
+    /** Says what has happened to the files from which a version was pushed; empty if they are intact, or if it was not. */
+    public Optional<String> changeSincePush(String reference) {
+        return served().stream()
+                .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED
+                        && tree.copy().isNamedExactlyBy(reference))
+                .flatMap(tree -> tree.copy().missingSinceMillis() != 0
+                        ? Stream.of(tree.root() + " has disappeared")
+                        : tree.changedFile().map(file -> file + " in " + tree.root() + " has changed").stream())
+                .findFirst();
+    }
+
     public int countPushed() {
         return (int) served().stream()
                 .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED)

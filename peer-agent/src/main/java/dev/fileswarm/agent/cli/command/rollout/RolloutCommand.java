@@ -11,6 +11,7 @@ import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.RolloutRequest;
+import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
@@ -123,23 +124,27 @@ public final class RolloutCommand extends Command {
             await(rollout, goal);
             return;
         }
-        Snapshot snapshot = new Snapshot(
+        RolloutSnapshot snapshot = new RolloutSnapshot(
                 rollout, ask(reference, tracker -> tracker.rollouts().subscribers(owner, reference.name(), tag)));
         RolloutDisplay display = new RolloutDisplay(invocation());
         display.print(snapshot, all);
         if (snapshot.subscribers().isEmpty()) display.explainNoSubscribers(snapshot);
-        else if (output().isForPerson()) advise(snapshot);
+        else if (!output().isJson()) advise(snapshot);
+        if (snapshot.subscribers().isEmpty() || tag.equals(Reference.Tag.LATEST))
+            display.showOtherTags(RolloutWatch.inThisProcess(invocation()).otherTags(rollout.reference()));
         printResult(rollout, Map.of("rollout", RolloutJson.of(snapshot)));
     }
 
-    /** Adds what a terminal's table leaves out. */
-    private void advise(Snapshot snapshot) throws IOException {
+    /** Adds what the table leaves out. A pipe's stdout has only the table. */
+    private void advise(RolloutSnapshot snapshot) throws IOException {
         if (snapshot.rollout().failed()) {
-            CommandFailure failure = RolloutFailures.failed(snapshot, member());
-            if (failure.why() != null) output().line("why:   " + failure.why());
+            CommandFailure failure = RolloutFailures.failed(
+                    snapshot, RolloutWatch.inThisProcess(invocation()).rollbackTarget(snapshot));
+            if (failure.why() != null && output().isForPerson()) output().line("why:   " + failure.why());
+            else if (failure.why() != null) output().note(failure.why());
             output().note(failure.whatToTry());
         }
-        if (!all && snapshot.subscribers().size() > RolloutTable.SCREEN_ROWS)
+        if (!all && output().isForPerson() && snapshot.subscribers().size() > RolloutTable.SCREEN_ROWS)
             output().note("--all lists every subscriber");
     }
 

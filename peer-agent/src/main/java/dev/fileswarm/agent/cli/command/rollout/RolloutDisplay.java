@@ -4,8 +4,13 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.service.RolloutSnapshot;
+import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.text.ShellWord;
+import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +30,7 @@ final class RolloutDisplay {
     }
 
     /** Shows the newest state of a rollout that is being followed. */
-    void update(Snapshot snapshot) {
+    void update(RolloutSnapshot snapshot) {
         if (output.isJson()) printJsonChanges(snapshot);
         else if (output.isForPerson())
             output.progress(cells -> RolloutTable.forTerminal(snapshot, RolloutTable.SCREEN_ROWS, cells));
@@ -33,12 +38,12 @@ final class RolloutDisplay {
     }
 
     /** Replaces a terminal's redrawn table with one that stays. */
-    void finish(Snapshot snapshot) {
+    void finish(RolloutSnapshot snapshot) {
         if (output.isForPerson()) print(snapshot, /* allRows= */ false);
     }
 
     /** Prints one state. A terminal gets one screen of subscribers unless {@code allRows} is set. */
-    void print(Snapshot snapshot, boolean allRows) {
+    void print(RolloutSnapshot snapshot, boolean allRows) {
         if (output.isJson()) {
             snapshot.byUrgency().forEach(subscriber -> output.event("subscriber", RolloutJson.of(subscriber)));
         } else if (output.isForPerson()) {
@@ -50,13 +55,30 @@ final class RolloutDisplay {
     }
 
     /** Says how to subscribe. The command is for other machines, so it must not get this home's options as a note's would. */
-    void explainNoSubscribers(Snapshot snapshot) {
-        String problem = "nobody subscribes to " + snapshot.rollout().reference();
+    void explainNoSubscribers(RolloutSnapshot snapshot) {
+        String problem = "nobody subscribes to " + withTag(snapshot.rollout());
         output.warn(output.isJson() ? problem + "; on each machine: " + snapshot.subscribeCommand() : problem);
         output.line("to subscribe, on each machine: " + snapshot.subscribeCommand());
     }
 
-    private void printJsonChanges(Snapshot snapshot) {
+    /** Shows, outside stdout, where the artifact's other subscribers are. */
+    void showOtherTags(List<Rollout> others) {
+        for (Rollout other : others) {
+            String state = other.halted() ? "halted" : other.status();
+            String line = withTag(other) + " v" + other.version() + ": " + state + ", "
+                    + other.counts().live() + " of " + other.subscribers() + " live; see: fileswarm rollout status "
+                    + ShellWord.of(other.reference());
+            if (other.failed()) output.warn(line);
+            else output.note(line);
+        }
+    }
+
+    /** A reference leaves {@code latest} out. */
+    private static String withTag(Rollout rollout) {
+        return rollout.owner() + "/" + rollout.name() + ":" + rollout.tag();
+    }
+
+    private void printJsonChanges(RolloutSnapshot snapshot) {
         for (Subscriber subscriber : snapshot.subscribers()) {
             Map<String, @Nullable Object> fields = RolloutJson.of(subscriber);
             if (isNew(subscriber, fields)) output.event("subscriber", fields);
@@ -66,7 +88,7 @@ final class RolloutDisplay {
         printedSummary = summary;
     }
 
-    private void printChanges(Snapshot snapshot) {
+    private void printChanges(RolloutSnapshot snapshot) {
         for (Subscriber subscriber : snapshot.subscribers()) {
             String line = line(subscriber);
             if (isNew(subscriber, line)) output.line(line);

@@ -1,16 +1,16 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.cli.access.Member;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.Reference;
-import dev.fileswarm.agent.text.Printable;
+import dev.fileswarm.agent.service.RolloutSnapshot;
+import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.service.SourceProblem;
+import dev.fileswarm.agent.service.WatchResult;
 import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
-import dev.fileswarm.agent.tracker.TrackerException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,20 +19,36 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The ways in which a wait for a rollout fails. Each has exit status 1. */
 final class RolloutFailures {
     private static final String TIMED_OUT = "rollout-timeout";
     private static final String SUPERSEDED = "rollout-superseded";
     private static final int MAX_REASONS = 3;
-    private static final int MAX_REASON_LINES = 8;
 
     private RolloutFailures() {}
 
-    static CommandFailure failed(Snapshot snapshot, Member member) throws IOException {
+    static void requireReached(WatchResult result, RolloutId id, Goal goal) {
+        switch (result) {
+            case WatchResult.Reached _ -> {}
+            case WatchResult.Failed failed -> throw failed(failed.snapshot(), failed.rollbackTarget());
+            case WatchResult.Stalled stalled -> throw stalled(stalled.snapshot(), stalled.problem());
+            case WatchResult.TimedOut late -> throw timedOut(late.snapshot(), late.missing(), goal.timeout());
+            case WatchResult.Unseen _ -> throw timedOutUnseen(id.reference(), goal.timeout());
+            case WatchResult.TooFewCopies few -> throw tooFewCopies(id.versionReference(), few.count(), goal);
+            case WatchResult.Superseded moved -> throw superseded(id.version(), moved.newer());
+            case WatchResult.Removed _ -> throw removed(id.reference());
+        }
+    }
+
+    static CommandFailure failed(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) {
         List<Subscriber> failed = snapshot.in(State.FAILED);
         Rollout rollout = snapshot.rollout();
         String outcome = rollout.halted() ? " is halted: it failed on " : " failed on ";
+        String rollBack = rollbackTarget == null
+                ? ""
+                : "; or go back to v" + rollbackTarget + ": fileswarm rollback " + snapshot.argument();
         String message = failed.isEmpty()
                 ? "the rollout of " + snapshot.subject() + (rollout.halted() ? " is halted" : " failed")
                 : "the rollout of " + snapshot.subject() + outcome + failed.size() + " of "
@@ -41,37 +57,21 @@ final class RolloutFailures {
                 rollout.halted() ? "rollout-halted" : "rollout-failed",
                 message,
                 failed.isEmpty() ? null : reasons(failed),
-                "fix the cause, then: fileswarm rollout retry " + snapshot.argument()
-                        + rollbackAdvice(snapshot, member));
+                "fix the cause, then: fileswarm rollout retry " + snapshot.argument() + rollBack);
     }
 
-    private static String rollbackAdvice(Snapshot snapshot, Member member) throws IOException {
-        Rollout rollout = snapshot.rollout();
-        try {
-            return member
-                    .read(tracker -> tracker.rollouts()
-                            .history(rollout.owner(), rollout.name(), new Reference.Tag(rollout.tag())))
-                    .rollbackTargets()
-                    .stream()
-                    .findFirst()
-                    .map(good -> "; or go back to v" + good.number() + ": fileswarm rollback " + snapshot.argument())
-                    .orElse("");
-        } catch (TrackerException e) {
-            return ""; // the rollout's failure matters more than this one
-        }
-    }
-
-    static CommandFailure noSource(Snapshot snapshot) {
+    private static CommandFailure stalled(RolloutSnapshot snapshot, SourceProblem problem) {
+        List<Subscriber> waiting = snapshot.in(State.WAITING);
         return CommandFailure.failed(
-                "rollout-no-source",
-                "the rollout of " + snapshot.subject() + " is stalled on " + Snapshot.names(snapshot.in(State.WAITING)),
-                "no online machine holds all of v" + snapshot.rollout().version(),
-                "start a machine that holds it, or push its files again; "
-                        + keepWatching(snapshot.rollout().reference()));
+                problem.code(),
+                "the rollout of " + snapshot.subject() + " is stalled"
+                        + (waiting.isEmpty() ? "" : " on " + RolloutSnapshot.names(waiting)),
+                problem.why(),
+                problem.advice());
     }
 
     /** The subscribers in {@code missing} are not live, though they have to be. */
-    static CommandFailure timedOut(Snapshot snapshot, List<Subscriber> missing, Duration timeout) {
+    private static CommandFailure timedOut(RolloutSnapshot snapshot, List<Subscriber> missing, Duration timeout) {
         if (snapshot.subscribers().isEmpty()) {
             return CommandFailure.failed(
                     TIMED_OUT,
@@ -79,10 +79,10 @@ final class RolloutFailures {
                     "nobody subscribes to it",
                     "on each machine: " + snapshot.subscribeCommand());
         }
-        Snapshot late = missing.isEmpty() ? snapshot : new Snapshot(snapshot.rollout(), missing);
+        RolloutSnapshot late = missing.isEmpty() ? snapshot : new RolloutSnapshot(snapshot.rollout(), missing);
         String why = Stream.of(State.values())
                 .filter(state -> state != State.LIVE && !late.in(state).isEmpty())
-                .map(state -> state + ": " + Snapshot.names(late.in(state)))
+                .map(state -> state + ": " + RolloutSnapshot.names(late.in(state)))
                 .collect(Collectors.joining("; "));
         return CommandFailure.failed(
                 TIMED_OUT,
@@ -91,7 +91,7 @@ final class RolloutFailures {
                 keepWatching(snapshot.rollout().reference()));
     }
 
-    static CommandFailure timedOutUnseen(Reference tag, Duration timeout) {
+    private static CommandFailure timedOutUnseen(Reference tag, Duration timeout) {
         return CommandFailure.failed(
                 TIMED_OUT,
                 after(timeout) + "the state of " + tag + " is unknown",
@@ -99,7 +99,7 @@ final class RolloutFailures {
                 keepWatching(tag));
     }
 
-    static CommandFailure tooFewCopies(Reference version, int copies, Goal goal) {
+    private static CommandFailure tooFewCopies(Reference version, int copies, Goal goal) {
         return CommandFailure.failed(
                 TIMED_OUT,
                 after(goal.timeout()) + version + " is on " + copies + " of " + Count.of(goal.copies(), "other peer"),
@@ -107,7 +107,7 @@ final class RolloutFailures {
                 "keep this machine running until a subscriber or a download has the version");
     }
 
-    static CommandFailure superseded(long version, Rollout newer) {
+    private static CommandFailure superseded(long version, Rollout newer) {
         return CommandFailure.failed(
                 SUPERSEDED,
                 "the rollout of " + newer.reference() + " v" + version + " was superseded",
@@ -115,7 +115,7 @@ final class RolloutFailures {
                 "follow the new rollout: " + watchCommand(newer.reference()));
     }
 
-    static CommandFailure removed(Reference reference) {
+    private static CommandFailure removed(Reference reference) {
         return CommandFailure.failed(SUPERSEDED, reference + " was removed during the rollout", null, null);
     }
 
@@ -140,20 +140,14 @@ final class RolloutFailures {
                         Collectors.toList()));
         List<String> parts = new ArrayList<>();
         byReason.forEach((reason, subscribers) -> {
-            if (parts.size() < MAX_REASONS) parts.add(Snapshot.names(subscribers) + ": " + quoted(reason));
+            if (parts.size() < MAX_REASONS) parts.add(RolloutSnapshot.names(subscribers) + ": " + quoted(reason));
         });
         if (byReason.size() > MAX_REASONS) parts.add("and " + Count.of(byReason.size() - MAX_REASONS, "other reason"));
         return String.join("\n    ", parts);
     }
 
-    /** The first and the last lines of a reason. Further lines are marked, so that none can pass for this program's. */
+    /** Further lines are marked, so that none can pass for this program's. */
     private static String quoted(String reason) {
-        List<String> lines = new ArrayList<>(
-                Printable.text(reason).lines().filter(line -> !line.isBlank()).toList());
-        if (lines.size() > MAX_REASON_LINES) {
-            lines.subList(1, lines.size() - MAX_REASON_LINES + 2).clear();
-            lines.add(1, "...");
-        }
-        return String.join("\n    | ", lines);
+        return String.join("\n    | ", ReasonLines.excerpt(reason));
     }
 }

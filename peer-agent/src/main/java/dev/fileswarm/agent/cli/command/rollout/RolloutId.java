@@ -27,6 +27,10 @@ public record RolloutId(PeerName owner, ArtifactName name, Reference.Tag tag, lo
         return new Reference(owner, name, tag);
     }
 
+    Reference versionReference() {
+        return new Reference(owner, name, new Reference.Version(version));
+    }
+
     public String watchCommand() {
         return RolloutFailures.watchCommand(reference());
     }

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.service.RolloutSnapshot;
+import dev.fileswarm.agent.service.RolloutSnapshot.State;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.LinkedHashMap;
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class RolloutJson {
     private RolloutJson() {}
 
-    static Map<String, @Nullable Object> of(Snapshot snapshot) {
+    static Map<String, @Nullable Object> of(RolloutSnapshot snapshot) {
         Rollout rollout = snapshot.rollout();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("reference", rollout.owner() + "/" + rollout.name() + ":v" + rollout.version());

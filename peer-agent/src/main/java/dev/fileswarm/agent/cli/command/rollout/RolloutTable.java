@@ -2,12 +2,15 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.service.RolloutSnapshot;
+import dev.fileswarm.agent.service.RolloutSnapshot.State;
 import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.text.TextWidth;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Lays out a snapshot as totals and a table with one line for each subscriber, failures first. */
@@ -24,15 +27,15 @@ final class RolloutTable {
             new Column("STATE", subscriber -> State.of(subscriber).toString()),
             new Column("PROGRESS", RolloutTable::progress),
             new Column("SPEED", RolloutTable::speed),
-            new Column("VERSION", subscriber -> subscriber.liveVersion() == null ? "" : "v" + subscriber.liveVersion()),
-            new Column("REASON", RolloutTable::reason));
+            new Column(
+                    "VERSION", subscriber -> subscriber.liveVersion() == null ? "" : "v" + subscriber.liveVersion()));
 
     private RolloutTable() {}
 
     /** The lines for a terminal, each cut to {@code cells}. A column that is empty in every row is left out. */
-    static List<Style.Span> forTerminal(Snapshot snapshot, int maxRows, int cells) {
+    static List<Style.Span> forTerminal(RolloutSnapshot snapshot, int maxRows, int cells) {
         List<Subscriber> shown = snapshot.byUrgency().stream().limit(maxRows).toList();
-        List<Column> columns = COLUMNS.stream()
+        List<Column> columns = columns(subscriber -> reason(subscriber, ReasonLines::last))
                 .filter(column ->
                         shown.stream().anyMatch(row -> !column.cell().apply(row).isEmpty()))
                 .toList();
@@ -42,14 +45,18 @@ final class RolloutTable {
     }
 
     /** The lines for a program: all rows and columns, with a dash in each empty cell. */
-    static List<Style.Span> forPipe(Snapshot snapshot) {
-        List<Column> columns = COLUMNS.stream()
+    static List<Style.Span> forPipe(RolloutSnapshot snapshot) {
+        List<Column> columns = columns(RolloutTable::reason)
                 .map(column -> new Column(column.title(), column.cell().andThen(cell -> cell.isEmpty() ? "-" : cell)))
                 .toList();
         return lines(snapshot, snapshot.byUrgency(), columns);
     }
 
-    private static List<Style.Span> lines(Snapshot snapshot, List<Subscriber> shown, List<Column> columns) {
+    private static Stream<Column> columns(Function<Subscriber, String> reason) {
+        return Stream.concat(COLUMNS.stream(), Stream.of(new Column("REASON", reason)));
+    }
+
+    private static List<Style.Span> lines(RolloutSnapshot snapshot, List<Subscriber> shown, List<Column> columns) {
         List<Style.Span> lines = new ArrayList<>();
         lines.add(Style.STRONG.of(Printable.of(snapshot.headline())));
         if (!snapshot.totals().isEmpty()) lines.add(Style.PLAIN.of(snapshot.totals()));
@@ -61,11 +68,20 @@ final class RolloutTable {
             List<String> cells = columns.stream()
                     .map(column -> column.cell().apply(subscriber))
                     .toList();
-            lines.add(State.of(subscriber).style().of(row(cells, widths)));
+            lines.add(style(State.of(subscriber)).of(row(cells, widths)));
         }
         int hidden = snapshot.subscribers().size() - shown.size();
         if (hidden > 0) lines.add(Style.FAINT.of("and " + hidden + " more"));
         return lines;
+    }
+
+    private static Style style(State state) {
+        return switch (state) {
+            case FAILED -> Style.ERROR;
+            case OFFLINE -> Style.WARNING;
+            case LIVE -> Style.SUCCESS;
+            case DOWNLOADING, WAITING, STAGED -> Style.PLAIN;
+        };
     }
 
     private static int width(Column column, List<Subscriber> rows) {
@@ -101,7 +117,11 @@ final class RolloutTable {
 
     /** The subscriber's own words, sanitized to one line, after a mark if it is a canary. */
     static String reason(Subscriber subscriber) {
-        String reason = subscriber.reason() == null ? "" : Printable.of(subscriber.reason());
+        return reason(subscriber, Printable::of);
+    }
+
+    private static String reason(Subscriber subscriber, UnaryOperator<String> toLine) {
+        String reason = subscriber.reason() == null ? "" : toLine.apply(subscriber.reason());
         return ((subscriber.canary() ? "(canary) " : "") + reason).strip();
     }
 }

@@ -53,7 +53,13 @@ public final class TagMoves {
                                 + (replacesAnother ? " (was v" + change.previous() + ")" : "")
                         : id.reference() + " is already v" + id.version() + "; no new rollout was started");
         Map<String, @Nullable Object> fields = report(output, change, tag.name());
-        if (!goal.waits()) output.note("follow it: " + id.watchCommand());
+        if (!goal.waits()) {
+            output.note("follow it: " + id.watchCommand());
+            // Without a tag in the command, the user may have meant the one that the machines follow.
+            if (tag.equals(Reference.Tag.LATEST))
+                new RolloutDisplay(invocation)
+                        .showOtherTags(RolloutWatch.inThisProcess(invocation).otherTags(id.reference()));
+        }
         fields.putAll(RolloutWatch.await(invocation, id, goal));
         output.result(fields);
     }

@@ -2,7 +2,7 @@
  * Commands that start, follow, retry and roll back rollouts. {@code push} uses the options and
  * {@link dev.fileswarm.agent.cli.command.rollout.RolloutWatch} too.
  *
- * <p>Reads a rollout's state from the tracker and leaves signing to the agent. Knows nothing of a subscriber's folders.
+ * <p>Leaves signing and watching to the agent. Knows nothing of a subscriber's folders.
  */
 @NullMarked
 package dev.fileswarm.agent.cli.command.rollout;

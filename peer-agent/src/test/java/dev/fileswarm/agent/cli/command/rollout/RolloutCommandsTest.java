@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
 import dev.fileswarm.agent.text.TextWidth;
+import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import dev.fileswarm.agent.transfer.Await;
@@ -169,6 +170,88 @@ class RolloutCommandsTest {
 
         assertThat(fails("rollback NAME --wait", "rollout-no-source").err())
                 .contains("stalled on db", "no online machine holds all of v2");
+    }
+
+    @Test
+    void a_tracker_that_has_lost_the_running_version_recommends_no_rollback() {
+        ok(anna, "push SOURCE NAME");
+        rollouts.play(Step.of("released", "ahead failed the tag is replayed"));
+
+        assertThat(fails("rollout status NAME --watch", "rollout-failed").err()).doesNotContain("go back");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--wait, false", "--wait-copies 1, true"})
+    void a_file_that_changes_during_the_wait_is_named(String option, boolean isDeleted) throws Exception {
+        rollouts.play(Step.of("released", "web downloading"));
+        Future<Ran> waiting = inBackground("push SOURCE NAME --json " + option);
+        Await.until(rollouts::isPlayed);
+
+        if (isDeleted) Files.delete(source.resolve("weights"));
+        else Files.writeString(source.resolve("weights"), "rebuilt");
+        assertThat(run(ben, "get anna/NAME --give-up-after 1 --into " + folder).status())
+                .isNotZero();
+        rollouts.play(Step.of("released", "web waiting no source is online"));
+
+        assertThat(waiting.get().status()).isOne();
+        assertThat(waiting.get().err()).contains("\"code\":\"file-changed\"", "weights", "--snapshot");
+    }
+
+    @Test
+    void the_wait_goes_on_when_the_agent_stops_and_needs_none_to_begin() throws Exception {
+        CommandLineRunner carla = homes.online("carla");
+        rollouts.play(Step.of("released", "web downloading"), Step.of("released", "web downloading"));
+        FutureTask<Ran> waiting = new FutureTask<>(() -> run(carla, "rollout status anna/NAME --watch"));
+        Thread.startVirtualThread(waiting);
+        Await.until(rollouts::isPlayed);
+
+        ok(carla, "stop");
+        rollouts.play(Step.of("released", "web live"));
+
+        assertThat(waiting.get().status()).as(waiting.get().err()).isZero();
+        assertThat(ok(carla, "rollout status anna/NAME --watch").out()).endsWith("is live on 1 subscriber\n");
+    }
+
+    @Test
+    void the_wait_asks_the_tracker_that_the_command_names() throws IOException {
+        try (FakeTracker other = FakeTracker.start()) {
+            rollouts.play(Step.of("released", "web live"));
+
+            Ran ran = run(anna, "push SOURCE NAME --wait --tracker " + other.url());
+
+            assertThat(ran.out()).startsWith("pushed").doesNotContain("is live");
+            assertThat(rollouts.isPlayed()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rollout status NAME", "rollout status NAME --watch --timeout 0", "rollback NAME"})
+    void a_command_about_latest_shows_the_tags_that_have_subscribers(String command) {
+        ok(anna, "tag NAME stable");
+        ok(anna, "push SOURCE NAME");
+        rollouts.list("anna/" + name + ":stable", Step.of("halted", "canary1 failed hook failed", "web staged"));
+
+        String err = run(anna, command).err();
+
+        assertThat(err)
+                .contains("anna/NAME:stable v1: halted, 0 of 2 live; see: fileswarm rollout status anna/NAME:stable");
+        if (command.contains("status")) assertThat(err).contains("nobody subscribes to anna/NAME:latest");
+    }
+
+    @Test
+    void a_pipe_gets_the_last_lines_of_each_run_of_a_hook() {
+        String frames = "\n  File \"load.py\", line 1".repeat(20);
+        rollouts.play(Step.of(
+                "released",
+                "db failed the hook exited with status 1: Traceback" + frames + "\nKeyError: 'layers';"
+                        + "\nafter switching back, the hook exited with status 1: Traceback" + frames
+                        + "\nOSError: busy"));
+
+        Ran ran = ok(anna, "rollout status NAME");
+
+        assertThat(ran.out().lines()).hasSize(4);
+        assertThat(ran.err())
+                .containsSubsequence("db: the hook exited", "\n    | KeyError: 'layers';\n", "\n    | OSError: busy\n");
     }
 
     @Test

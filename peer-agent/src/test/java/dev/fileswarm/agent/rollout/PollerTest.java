@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.cli.command.rollout;
+package dev.fileswarm.agent.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,10 @@
-package dev.fileswarm.agent.cli.command.rollout;
+package dev.fileswarm.agent.rollout;
 
-import dev.fileswarm.agent.cli.access.Invocation;
-import dev.fileswarm.agent.cli.access.Member;
 import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Paces repeated reads from the tracker until a timeout, and outlasts the tracker's outages. Not thread-safe. */
 final class Poller {
@@ -16,26 +15,28 @@ final class Poller {
     /** The interval grows with the wait, and delays the result by at most this fraction of it. */
     private static final long ELAPSED_PER_INTERVAL = 50;
 
-    private final Invocation invocation;
+    private final Rollouts.Tracker tracker;
+    private final Consumer<String> notes;
     private final Duration timeout;
     private final long startNanos = System.nanoTime();
     private boolean trackerDown;
 
-    Poller(Invocation invocation, Duration timeout) {
-        this.invocation = invocation;
+    Poller(Rollouts.Tracker tracker, Consumer<String> notes, Duration timeout) {
+        this.tracker = tracker;
+        this.notes = notes;
         this.timeout = timeout;
     }
 
     /** Returns empty if the tracker is unreachable or not ready. */
-    <T> Optional<T> read(Member.Call<T> call) throws IOException {
+    <T> Optional<T> read(Rollouts.Call<T> call) throws IOException {
         try {
-            T answer = invocation.member().read(call);
-            if (trackerDown) invocation.output().note("the tracker is back");
+            T answer = tracker.read(call);
+            if (trackerDown) notes.accept("the tracker is back");
             trackerDown = false;
             return Optional.of(answer);
         } catch (TrackerException e) {
             if (!e.isPassing() || Thread.currentThread().isInterrupted()) throw e;
-            if (!trackerDown) invocation.output().note("the tracker is not answering; still waiting");
+            if (!trackerDown) notes.accept("the tracker is not answering; still waiting");
             trackerDown = true;
             return Optional.empty();
         }

@@ -1,0 +1,41 @@
+package dev.fileswarm.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The last good version, as a real tracker derives it from a real subscriber's reports. */
+@ExtendWith(SharedTracker.class)
+class RollbackTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void a_rollback_skips_the_versions_that_failed_everywhere(Tracker tracker) throws IOException {
+        try (Network network = Network.join(tracker, folder)) {
+            network.peers("bea", "bea-web");
+            Fileswarm bea = network.home("bea");
+            Path source = network.folder("source");
+            Path site = network.folder("site");
+            network.home("bea-web")
+                    .run("subscribe", "bea/site", "--into", site.toString(), "--on-update", "grep -q good current/page")
+                    .expect(0);
+            String[] push = {"push", source.toString(), "site", "--wait"};
+            Files.writeString(source.resolve("page"), "good");
+            bea.run(push).expect(0);
+            Files.writeString(source.resolve("page"), "bad");
+            bea.run(push).expect(1);
+            Files.writeString(source.resolve("page"), "worse");
+
+            assertThat(bea.run(push).expect(1).err()).contains("go back to v1");
+            assertThat(bea.run("rollback", "site", "--wait").expect(0).out()).contains("v1 is live on 1 subscriber");
+            assertThat(bea.run("rollback", "site").expect(1).err()).contains("already back at v1");
+            assertThat(site.resolve("current/page")).hasContent("good");
+        }
+    }
+}

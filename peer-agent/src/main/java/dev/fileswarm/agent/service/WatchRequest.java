@@ -1,0 +1,27 @@
+package dev.fileswarm.agent.service;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One move of a tag, and what to wait for.
+ *
+ * @param tag such as {@code anna/model:stable}
+ * @param counter identifies the move; a later move of the tag has a higher one
+ * @param live whether to wait until the subscribers run the version
+ * @param includesOffline whether that includes the subscribers that were offline at the start
+ * @param copies how many other machines must hold the version; 0 for none
+ * @param self the machine whose own copy does not count; null for a home without a name
+ * @param needsSource whether to give up when the subscribers wait for a version that no online machine holds
+ */
+@NullMarked
+public record WatchRequest(
+        String tag,
+        long version,
+        long counter,
+        boolean live,
+        boolean includesOffline,
+        int copies,
+        @Nullable String self,
+        boolean needsSource,
+        long timeoutMillis) {}
