@@ -15,8 +15,13 @@ record Subscriber(PeerInfo peer, @Nullable ReportDocument stored) {
         return peer.name().key();
     }
 
+    /** A retry makes an online subscriber check its files, so it counts as live only once it has said so again. */
     Report reportIn(RolloutDocument rollout) {
-        return stored == null ? Report.waiting(rollout, null) : stored.report().in(rollout);
+        if (stored == null) return Report.waiting(rollout, null);
+        Report report = stored.report().in(rollout);
+        boolean isUnconfirmed =
+                peer.online() && report.state() == SubscriberState.LIVE && report.attempt() != rollout.attempt();
+        return isUnconfirmed ? Report.waiting(rollout, report.liveVersion()) : report;
     }
 
     /** A subscriber that has blocked the reader looks offline, and its later reports are withheld. */

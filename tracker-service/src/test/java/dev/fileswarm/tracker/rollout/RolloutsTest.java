@@ -302,6 +302,20 @@ class RolloutsTest extends RolloutFixture {
     }
 
     @Test
+    void after_a_retry_an_online_subscriber_is_live_only_once_it_confirms_that() {
+        TestPeer web = subscriber("web");
+        TestRollout rollout = start(1, Map.of());
+        rollout.report(web, "live");
+
+        assertThat(show(rollout.retry(ann.api()).is(200).json(), "status", "counts/live"))
+                .isEqualTo("running 0");
+        assertThat(listed("?status=complete&owner=" + ann.name())).isEmpty();
+
+        rollout.report(web, "live", "attempt", 1);
+        assertThat(listed("?status=complete&owner=" + ann.name())).containsExactly("model latest");
+    }
+
+    @Test
     void a_subscriber_cannot_retry_and_an_operator_can() {
         TestRollout rollout = start(1, Map.of());
 
