@@ -93,11 +93,16 @@ class LookupsTest {
     @Test
     void commands_of_a_banned_member_name_the_ban() throws IOException {
         homes.tracker().addPeer("bob", null, true);
+        CommandLineRunner stopped = homes.registered("carl");
         homes.tracker().closed("secret").ban("anna");
+        homes.tracker().ban("carl");
 
-        for (String command : List.of("push " + file, "list", "get x.bin")) {
+        for (String command : List.of("push " + file, "list", "get x.bin", "message bob hi")) {
             requireBanNamed(anna, command);
         }
+        assertThat(anna.run("offer", file).err()).contains("banned");
+        requireBanNamed(stopped, "push " + file);
+        stopped.run("stop");
     }
 
     private static void requireBanNamed(CommandLineRunner home, String command) {
