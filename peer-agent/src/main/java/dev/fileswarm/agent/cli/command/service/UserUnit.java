@@ -54,8 +54,8 @@ record UserUnit(String name, Path file, Home home, Installation installation, Sy
                 ExecStart=%s peer %s
                 %sRestart=on-failure
                 RestartSec=5
-                # The agent ends a running hook itself, and so does not take its end for a failure.
-                KillMode=mixed
+                # The agent ends a running hook itself. A server that a hook has started outlives the agent.
+                KillMode=process
                 # The JVM's exit status after SIGTERM.
                 SuccessExitStatus=143
 

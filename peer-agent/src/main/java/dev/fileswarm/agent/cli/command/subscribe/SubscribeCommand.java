@@ -95,6 +95,8 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         subscriptions.subscribe(subscription);
         output().done("subscribed to " + subscription.reference() + " in " + subscription.folder());
 
+        if (onUpdate != null)
+            HookAdvice.of(onUpdate, surroundings().environment()).ifPresent(output()::warn);
         LiveWait wait = new LiveWait(subscriptions, subscription, output());
         List<SubscriptionStatus> statuses = waits ? wait.await(waitLimit) : wait.statuses();
         if (!waits && statuses.stream().allMatch(status -> status.wantedVersion() == null)) {
