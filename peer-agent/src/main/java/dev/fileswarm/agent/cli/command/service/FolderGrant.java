@@ -47,7 +47,16 @@ record FolderGrant(Path root, UserPrincipal account) {
         }
         Path real = folder.toRealPath();
         // The exemption is a mount, which a running service lacks for a folder that has been made anew.
-        return READ_ONLY.stream().map(root::resolve).anyMatch(real::startsWith) && (addWritablePath(real) || isNew);
+        return isMountedReadOnly(real) && (addWritablePath(real) || isNew);
+    }
+
+    /** systemd follows a link such as /home to /var/home, and protects its target. */
+    private boolean isMountedReadOnly(Path real) throws IOException {
+        for (String name : READ_ONLY) {
+            Path covered = root.resolve(name);
+            if (Files.exists(covered) && real.startsWith(covered.toRealPath())) return true;
+        }
+        return false;
     }
 
     /** The service and the programs that read the folder must be able to enter it, whatever root's umask is. */

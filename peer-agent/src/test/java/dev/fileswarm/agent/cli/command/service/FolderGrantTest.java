@@ -50,6 +50,16 @@ class FolderGrantTest {
     }
 
     @Test
+    void a_folder_below_a_home_that_is_a_link_is_exempted_by_its_real_path() throws IOException {
+        Path real = Files.createDirectories(root.resolve("var/home")).toRealPath();
+        Files.createSymbolicLink(root.resolve("home"), real);
+
+        assertThat(grant.grant(root.resolve("home/models"))).isTrue();
+
+        assertThat(Files.readAllLines(dropIn)).endsWith("ReadWritePaths=\"-" + real + "/models\"");
+    }
+
+    @Test
     void a_folder_with_files_of_others_and_a_link_are_refused() throws IOException {
         Path used = Files.createDirectories(root.resolve("opt/other")).getParent();
         Path link = Files.createSymbolicLink(root.resolve("link"), used.resolve("other"));
