@@ -276,7 +276,7 @@ class ArchitectureTest {
             topic("hub", "hub", "tree"),
             topic("subscribe", "subscription"),
             topic("help"),
-            topic("service"),
+            topic("service", "hub"),
             topic("shell", "cli.command.download", "cli.command.people", "shell", "store"));
 
     /** Compares files' times with now, which is no input of hashing but a guard around it. */

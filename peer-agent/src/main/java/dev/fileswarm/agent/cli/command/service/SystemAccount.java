@@ -5,6 +5,8 @@ import dev.fileswarm.agent.cli.command.WritesFolder;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.hub.HubToken;
+import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,9 +35,9 @@ public final class SystemAccount {
     private static final Set<String> PASSED_VARIABLES =
             Set.of("PATH", "TERM", "COLUMNS", "NO_COLOR", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "FILESWARM_JAVA_OPTS");
 
-    /** Passed to {@code import} alone, which would otherwise silently use another hub, or no token or proxy. */
+    /** Passed to {@code import} alone, which would otherwise silently use another hub, or no proxy. */
     private static final Pattern IMPORT_VARIABLES =
-            Pattern.compile("HF_ENDPOINT|HF_TOKEN|SSL_CERT_FILE|REQUESTS_CA_BUNDLE|(?i:(http|https|all|no)_proxy)");
+            Pattern.compile("HF_ENDPOINT|SSL_CERT_FILE|REQUESTS_CA_BUNDLE|(?i:(http|https|all|no)_proxy)");
 
     private SystemAccount() {}
 
@@ -49,13 +51,13 @@ public final class SystemAccount {
     public static int execute(ParseResult parsed, GlobalOptions options, Surroundings surroundings) {
         try {
             return run(parsed, options, surroundings);
-        } catch (CommandFailure | IOException | InterruptedException e) {
+        } catch (CommandFailure | AgentException | IOException | InterruptedException e) {
             throw new ExecutionException(parsed.commandSpec().commandLine(), e.toString(), e);
         }
     }
 
     private static int run(ParseResult parsed, GlobalOptions options, Surroundings surroundings)
-            throws IOException, InterruptedException {
+            throws IOException, AgentException, InterruptedException {
         Installation installation = Installation.of(System.getProperties());
         SystemTools tools = new SystemTools(surroundings.environment());
         requireUsable(tools, options);
@@ -105,7 +107,7 @@ public final class SystemAccount {
     }
 
     static ProcessBuilder relay(SystemTools tools, Installation installation, List<String> arguments)
-            throws IOException {
+            throws IOException, AgentException {
         List<String> command = new ArrayList<>(List.of(
                 tools.require("setpriv").toString(),
                 "--reuid=" + NAME,
@@ -124,6 +126,9 @@ public final class SystemAccount {
                 if (IMPORT_VARIABLES.matcher(name).matches())
                     builder.environment().put(name, value);
             });
+            // The account cannot read a token that root has saved.
+            HubToken.find(tools.environment())
+                    .ifPresent(token -> builder.environment().put("HF_TOKEN", token.value()));
         }
         return builder;
     }
