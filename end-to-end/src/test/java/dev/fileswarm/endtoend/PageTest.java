@@ -10,13 +10,11 @@ import java.time.Duration;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** Pete does everything on the agent's page, and Paula is at a terminal. One browser goes through every view. */
-@ExtendWith(SharedTracker.class)
 @Order(1) // among the longest classes, so it starts first
 class PageTest {
     private static final String FILM =
@@ -35,11 +33,12 @@ class PageTest {
     private Path into;
 
     @Test
-    void a_person_finds_fetches_offers_and_talks_on_the_page(Tracker tracker) throws IOException {
+    void a_person_finds_fetches_offers_and_talks_on_the_page() throws IOException {
         Browser.require();
-        try (Network joined = Network.join(tracker, folder);
+        // On the shared tracker, a broadcast of another test would show as a new message.
+        try (Network own = Network.start(folder);
                 Browser started = Browser.start(folder.resolve("browser"))) {
-            network = joined;
+            network = own;
             browser = started;
             paula = network.home("paula");
             pete = network.home("pete");
