@@ -58,6 +58,7 @@ class SubscribeCommandsTest {
                 ben.run("subscribe", "anna/app", "--into", "srv", "--wait", "--on-update", "echo no such unit; false");
         assertThat(failed.status()).isEqualTo(1);
         assertThat(failed.err()).contains("the hook exited with status 1: no such unit");
+        assertThat(ben.run("status").err()).contains("the subscription to anna/app has failed", "no such unit");
 
         var late = ben.run("subscribe", "anna/app:beta", "--into", "beta", "--wait", "--timeout", "0");
         assertThat(late.status()).isEqualTo(1);
