@@ -397,6 +397,10 @@ class HubRoutesTest {
                     assertThat(get(after + path).body()).as(path).isEqualTo(content));
             assertThat(json(after + "/api/models/org/offline/refs").findValuesAsString("targetCommit"))
                     .containsExactly(commit);
+            assertThat(head(after + "/org/offline/resolve/unknown/w").statusCode())
+                    .isEqualTo(503);
+            assertThat(head(after + "/api/models/org/offline-too/refs").statusCode())
+                    .isEqualTo(503);
         } finally {
             homes.tracker().intercept(_ -> null);
         }
