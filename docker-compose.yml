@@ -4,7 +4,7 @@
 #   docker/smoke                  offers a file at one peer and fetches it at the other
 #   docker compose down           keeps what is stored; -v drops it
 #
-# The trackers are open to whoever reaches the balancer, which listens on loopback of this machine alone. docs/operations.md
+# The trackers are open to whoever reaches the balancer, which listens on loopback of this machine alone. docs/reference/operations.md
 # says what to change for others. Images and places are variables: FILESWARM_JAVA_IMAGE, FILESWARM_MAVEN_IMAGE,
 # FILESWARM_BALANCER_IMAGE, FILESWARM_MONGODB_IMAGE, FILESWARM_PORT, FILESWARM_HOSTS, FILESWARM_SEED, FILESWARM_MONGODB_URI.
 

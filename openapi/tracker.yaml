@@ -1633,8 +1633,8 @@ paths:
       description: "For the owner and its writers. The first version creates the artifact,\
         \ whose name must have 1 to 255 bytes in Unicode form NFC, contain none of\
         \ / : \\ * ? % ; and no control characters, not start with a dot, and not\
-        \ start or end with a space. docs/artifacts.md specifies the signatures. After\
-        \ version-conflict, read the sequence and sign again."
+        \ start or end with a space. docs/internals/artifacts.md specifies the signatures.\
+        \ After version-conflict, read the sequence and sign again."
       operationId: publishVersion
       parameters:
       - example: ann
@@ -2325,8 +2325,8 @@ paths:
       - artifacts
     put:
       description: "For the owner, also before the first version. A writer can publish\
-        \ versions, move tags and retry rollouts. docs/artifacts.md specifies the\
-        \ signature."
+        \ versions, move tags and retry rollouts. docs/internals/artifacts.md specifies\
+        \ the signature."
       operationId: setWriters
       parameters:
       - example: ann

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A version as a client publishes it. Written from docs/artifacts.md alone. */
+/** A version as a client publishes it. Written from docs/internals/artifacts.md alone. */
 public record TestVersion(
         TestPeer owner,
         String name,

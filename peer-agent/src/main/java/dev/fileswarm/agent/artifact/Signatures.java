@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Creates and checks the signatures of versions, tag moves and lists of writers in one cluster. docs/artifacts.md specifies the payloads. */
+/** Creates and checks the signatures of versions, tag moves and lists of writers in one cluster. docs/internals/artifacts.md specifies the payloads. */
 final class Signatures {
     private final String trackerId;
 

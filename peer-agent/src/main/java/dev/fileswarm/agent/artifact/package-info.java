@@ -1,6 +1,6 @@
 /**
  * Publishes versions of artifacts and resolves references to them, trusting the signatures of owners and their writers
- * instead of the tracker (docs/artifacts.md). {@link dev.fileswarm.agent.artifact.Artifacts} is the entry point.
+ * instead of the tracker (docs/internals/artifacts.md). {@link dev.fileswarm.agent.artifact.Artifacts} is the entry point.
  *
  * <p>Knows a tree only by its id: it reads no folder and transfers no content.
  */

@@ -116,7 +116,7 @@ class ArtifactController {
             description =
                     "For the owner and its writers. The first version creates the artifact, whose name "
                             + ArtifactId.NAME_RULE
-                            + ". docs/artifacts.md specifies the signatures. After version-conflict, read the sequence and sign again.")
+                            + ". docs/internals/artifacts.md specifies the signatures. After version-conflict, read the sequence and sign again.")
     @ApiResponse(responseCode = "201", description = "Published.", useReturnTypeSchema = true)
     @ApiResponse(
             responseCode = "200",

@@ -7,7 +7,7 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** An owner and a valid artifact name. Agents apply the same rule to names (docs/artifact-vectors.json). */
+/** An owner and a valid artifact name. Agents apply the same rule to names (docs/internals/artifact-vectors.json). */
 public record ArtifactId(PeerName owner, String name) {
     static final String NAME_RULE =
             "must have 1 to 255 bytes in Unicode form NFC, contain none of / : \\ * ? % ; and no"

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The signed bytes of a version, a tag move and a list of writers, as docs/artifacts.md specifies them. */
+/** The signed bytes of a version, a tag move and a list of writers, as docs/internals/artifacts.md specifies them. */
 final class SignedPayloads {
     private SignedPayloads() {}
 

@@ -46,7 +46,7 @@ class WritersController {
             operationId = "setWriters",
             summary = "Replace the list of an artifact's writers",
             description = "For the owner, also before the first version. A writer can publish versions, move tags and"
-                    + " retry rollouts. docs/artifacts.md specifies the signature.")
+                    + " retry rollouts. docs/internals/artifacts.md specifies the signature.")
     @Fails({
         ErrorCode.NOT_ALLOWED,
         ErrorCode.NO_KEY,

@@ -1,5 +1,5 @@
 /**
- * Artifacts, with their signed versions, tags and lists of writers (docs/artifacts.md).
+ * Artifacts, with their signed versions, tags and lists of writers (docs/internals/artifacts.md).
  *
  * <p>The store has no transactions, so a publish takes two writes. Inserting the version under its unique id claims the
  * number; updating the artifact then makes the version visible and moves the tag. A request that finds a claimed number

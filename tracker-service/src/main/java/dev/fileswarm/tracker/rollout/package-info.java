@@ -1,5 +1,5 @@
 /**
- * Subscriptions, subscribers' reports, and the phases of rollouts (docs/tracker-internals.md).
+ * Subscriptions, subscribers' reports, and the phases of rollouts (docs/internals/tracker.md).
  *
  * <p>A rollout is the last move of a tag. Its stored record is derived from that move and from the reports, and any
  * tracker brings it up to date with a compare-and-set. No tracker leads, so a crash only delays a transition.

@@ -12,7 +12,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * Content-defined chunking after FastCDC (Xia et al., 2016), as docs/tree-format.md specifies it. Cut points depend on the
+ * Content-defined chunking after FastCDC (Xia et al., 2016), as docs/internals/tree-format.md specifies it. Cut points depend on the
  * bytes before them, so an insertion moves the later ones along with the data. For one thread.
  */
 final class Chunker {

@@ -1,5 +1,5 @@
 /**
- * Runs the agent as a systemd service: the {@code service} command, and {@code --system} (docs/fleet.md).
+ * Runs the agent as a systemd service: the {@code service} command, and {@code --system} (docs/guides/fleet.md).
  *
  * <p>Must not know the commands of other topics.
  */
