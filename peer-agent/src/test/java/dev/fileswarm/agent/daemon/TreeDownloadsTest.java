@@ -270,6 +270,7 @@ class TreeDownloadsTest {
     void a_background_download_is_refused_at_once_if_the_target_differs() throws Exception {
         ArtifactVersion version = push(sample());
         Files.writeString(Files.createDirectory(target).resolve("mine"), "mine");
+        ben.trees().index(version, FetchOptions.DEFAULT, NOBODY); // begin waits only briefly for an index
 
         assertThat(failureOf(() -> ben.downloads().begin(request(version, target)))
                         .code())
