@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.LookupService;
+import dev.fileswarm.agent.tracker.OfferFilter;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
@@ -52,6 +53,11 @@ public final class Lookups {
         } catch (AgentException e) {
             throw CommandFailure.ofAgent(e);
         }
+    }
+
+    /** Reads the tracker's offers, up to a limit. */
+    public LookupService.Offers offers(OfferFilter filter, int limit) throws IOException {
+        return run(lookups -> lookups.offers(filter, limit));
     }
 
     /** Whether the last lookup ran in the agent. */

@@ -4,7 +4,6 @@ import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.NamedPeer;
-import dev.fileswarm.agent.cli.access.OfferPages;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -147,7 +146,10 @@ final class Operands {
         hasPattern = true;
         if (onlineOffers == null) {
             OfferFilter filter = OfferFilter.named(null, onlyPeer).onlyOnline();
-            onlineOffers = OfferPages.read(invocation.member(), filter, Integer.MAX_VALUE)
+            onlineOffers = invocation
+                    .member()
+                    .lookups()
+                    .offers(filter, Integer.MAX_VALUE)
                     .rows();
         }
         Map<String, Set<ContentId>> matches = new TreeMap<>();

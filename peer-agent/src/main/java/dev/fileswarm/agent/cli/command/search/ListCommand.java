@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
-import dev.fileswarm.agent.cli.access.OfferPages;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.output.Table;
@@ -67,7 +66,7 @@ public final class ListCommand extends Command {
     }
 
     private ExitStatus showCurrent() throws IOException {
-        Offers found = OfferPages.read(member(), all ? OfferFilter.ALL : OfferFilter.ALL.onlyOnline(), limit);
+        Offers found = member().lookups().offers(all ? OfferFilter.ALL : OfferFilter.ALL.onlyOnline(), limit);
         boolean hasArtifacts = ArtifactRows.show(this, artifacts, null, null, limit, _ -> true);
         if (!hasArtifacts || !found.rows().isEmpty())
             show(

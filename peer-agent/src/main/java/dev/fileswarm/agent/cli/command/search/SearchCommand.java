@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.search;
 
-import dev.fileswarm.agent.cli.access.OfferPages;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.output.Table;
@@ -75,7 +74,7 @@ public final class SearchCommand extends Command implements Lacking {
             throw CommandFailure.usage(
                     "nothing to search for", "fileswarm search WORD; or list everything: fileswarm list --all");
         }
-        Offers found = OfferPages.read(member(), filter, limit);
+        Offers found = member().lookups().offers(filter, limit);
         boolean hasArtifacts = ArtifactRows.show(
                 this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
         Table table = FileRows.table(output());

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.cli.access.Invocation;
-import dev.fileswarm.agent.cli.access.OfferPages;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.tracker.OfferFilter;
@@ -60,7 +59,7 @@ final class NetworkNames implements LineCompletion.Known, AutoCloseable {
 
     private void readAll() {
         try (Invocation once = invocation.at(invocation.surroundings())) {
-            files = OfferPages.read(once.member(), OfferFilter.ALL, MAX_FILES).rows().stream()
+            files = once.member().lookups().offers(OfferFilter.ALL, MAX_FILES).rows().stream()
                     .map(FileRow::name)
                     .distinct()
                     .toList();
