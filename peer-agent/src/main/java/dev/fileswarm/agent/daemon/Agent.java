@@ -29,17 +29,14 @@ import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.RolloutsService;
-import dev.fileswarm.agent.service.SearchRequest;
 import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.service.SubscriptionsService;
-import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.store.Catalogue;
@@ -73,7 +70,6 @@ import java.io.OutputStream;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -84,8 +80,6 @@ import java.util.concurrent.CountDownLatch;
  * <p>What it is made of is opened in order and closed in the opposite one. Thread-safe.
  */
 public final class Agent implements AgentService, AutoCloseable {
-    /** How often shared files that nobody reads are looked at, for those that were changed or deleted, and disks that were away. */
-    private static final Duration RECHECK = Duration.ofSeconds(20);
 
     private static final Duration NOTABLE_SKEW = Duration.ofMinutes(5);
 
@@ -103,9 +97,9 @@ public final class Agent implements AgentService, AutoCloseable {
     private final PeerPool pool;
     private final Listener listener;
     private final Presence presence;
-    private final Shares shares;
+    private final HeldContent held;
     private final KnownPeers knownPeers;
-    private final SharedTrees sharedTrees;
+
     private final DownloadServices services;
     private final LeftOffers leftOffers;
     private final JobManager jobs;
@@ -154,15 +148,14 @@ public final class Agent implements AgentService, AutoCloseable {
                     opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
             people.watch(presence);
             sharing.connect(presence.announcer(), pool, offers);
-            for (SharedEntry entry : sharedFiles.list()) library.announce(entry.content());
-            this.shares = opened.add(new Shares(sharedFiles, offers, standing, told));
+            Shares shares = opened.add(new Shares(sharedFiles, offers, standing, told));
 
             Path store = settings.storeFolder();
-            this.sharedTrees = opened.add(new SharedTrees(store, library, told));
-            sharedTrees.restore();
+            SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, told));
+            this.held = new HeldContent(catalogue, library, sharedFiles, shares, sharedTrees);
+            held.restore();
             told.useNames(content -> sharedTrees.nameOf(content).orElseGet(() -> names.of(content)));
-            this.leftOffers =
-                    opened.add(new LeftOffers(catalogue, () -> sharedFiles.countOffers() + sharedTrees.countPushed()));
+            this.leftOffers = opened.add(new LeftOffers(catalogue, held::countPublished));
             Artifacts artifacts = new Artifacts(
                     tracker,
                     trackerId,
@@ -173,17 +166,14 @@ public final class Agent implements AgentService, AutoCloseable {
                     Clock.system());
             this.services = DownloadServices.open(
                     settings,
-                    new DownloadServices.Storage(catalogue, library, sharedFiles, shares, sharedTrees),
+                    held,
                     new DownloadServices.Network(tracker, artifacts, people, pool, meetings, traffic, duplicate),
                     told,
                     opened);
             this.jobs = services.jobs();
             this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
             serveLeft();
-            recheckLater(opened.add(Timers.start("recheck shared files")), this::recheckFiles);
-            recheckLater(
-                    opened.add(Timers.start("recheck shared trees")),
-                    () -> sharedTrees.recheck(/* evenIfNotDue= */ false));
+            held.startChecks(this::recheckFiles, opened);
             timers.every(HostClaim.PERIOD, claim::check);
             timers.every(ExtraAddresses.CHECK_INTERVAL, extraAddresses::checkInBackground);
             timers.after(ExtraAddresses.CHECK_INTERVAL, extraAddresses::start);
@@ -289,41 +279,20 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public List<Share> shares() {
-        return shares.list();
+        return held.shares().list();
     }
 
     @Override
     public OfferReport offer(OfferRequest request, AgentListener told)
             throws AgentException, IOException, InterruptedException {
-        OfferReport report = DiskProblems.explaining(() -> shares.offer(request, told));
+        OfferReport report = DiskProblems.explaining(() -> held.shares().offer(request, told));
         duplicate.awaitWarning().ifPresent(warning -> told.on(new AgentEvent.Note(warning)));
         return report;
     }
 
     @Override
     public List<Share> withdraw(List<String> files) throws AgentException {
-        // A name or id that means an offer and a tree keeps meaning the offer; a path means everything below it.
-        List<String> ofOffers = files.stream()
-                .filter(word -> !sharedTrees.has(word) || shares.has(word))
-                .toList();
-        List<String> ofTrees = files.stream()
-                .filter(word -> word.startsWith("/") || (sharedTrees.has(word) && !shares.has(word)))
-                .toList();
-        List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers));
-        withdrawn.addAll(sharedTrees.withdraw(ofTrees));
-        if (withdrawn.isEmpty()) sharedTrees.requireNoSnapshot(ofTrees);
-        return withdrawn;
-    }
-
-    @Override
-    public List<FileRow> search(SearchRequest request) throws AgentException {
-        try {
-            return tracker.offers(request.filter(), null, request.limit()).items().stream()
-                    .map(FileRow::of)
-                    .toList();
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
+        return held.withdraw(files);
     }
 
     @Override
@@ -371,7 +340,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public RolloutsService rollouts() {
-        return new OwnSource(tracker, sharedTrees, duplicate, settings.name()).rollouts();
+        return new OwnSource(tracker, held.trees(), duplicate, settings.name()).rollouts();
     }
 
     @Override
@@ -417,24 +386,8 @@ public final class Agent implements AgentService, AutoCloseable {
         opened.close();
     }
 
-    /**
-     * One look after the other, on a platform thread: a look into a network folder that does not answer hangs, and on a virtual thread
-     * it would keep a processor from all others.
-     *
-     * @param own for nothing else
-     */
-    private void recheckLater(Timers own, Runnable recheck) {
-        own.after(RECHECK, () -> {
-            try {
-                recheck.run();
-            } finally {
-                recheckLater(own, recheck);
-            }
-        });
-    }
-
     void recheckTrees() {
-        sharedTrees.recheck(/* evenIfNotDue= */ true);
+        held.trees().recheck(/* evenIfNotDue= */ true);
     }
 
     void recheckFiles() {

@@ -13,14 +13,10 @@ import dev.fileswarm.agent.download.targets.TreeEstimates;
 import dev.fileswarm.agent.download.targets.TreeIndexes;
 import dev.fileswarm.agent.download.targets.TreeOwners;
 import dev.fileswarm.agent.download.targets.UnfinishedFiles;
-import dev.fileswarm.agent.library.Library;
-import dev.fileswarm.agent.offer.Shares;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.People;
-import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ShrinkGuard;
-import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.subscription.Subscriptions;
 import dev.fileswarm.agent.subscription.TreeAccess;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -29,7 +25,6 @@ import dev.fileswarm.agent.transfer.PeerPool;
 import dev.fileswarm.agent.transport.Traffic;
 import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.IndexCache;
-import dev.fileswarm.agent.tree.share.SharedTrees;
 import dev.fileswarm.agent.tree.share.TreePublisher;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
 import java.io.IOException;
@@ -39,9 +34,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record DownloadServices(
         JobManager jobs, StreamDownloads streams, Trees trees, Subscriptions subscriptions, Gateways gateways) {
-
-    /** What the agent keeps and serves. */
-    record Storage(Catalogue catalogue, Library library, SharedFiles files, Shares shares, SharedTrees trees) {}
 
     /** How the agent reaches the tracker and other peers. */
     record Network(
@@ -55,7 +47,7 @@ record DownloadServices(
 
     /** Assembles the parts, and adds those that need closing to {@code opened}. */
     static DownloadServices open(
-            AgentSettings settings, Storage storage, Network network, AgentLog log, OpenParts opened)
+            AgentSettings settings, HeldContent storage, Network network, AgentLog log, OpenParts opened)
             throws AgentException, IOException {
         UnfinishedFiles unfinished = opened.add(new UnfinishedFiles(storage.library(), storage.files()));
         DownLine line = new DownLine(network.traffic());

@@ -21,9 +21,6 @@ public interface AgentService {
     /** Ends offers; files are named as they are offered, by path, or by content id. */
     List<Share> withdraw(List<String> files) throws AgentException, IOException;
 
-    /** What peers online offer, by name, as the tracker knows it. */
-    List<FileRow> search(SearchRequest request) throws AgentException, IOException;
-
     /**
      * Fetches a content, or some of its chunks, into a folder.
      *

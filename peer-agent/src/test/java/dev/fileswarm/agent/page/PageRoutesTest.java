@@ -8,7 +8,6 @@ import dev.fileswarm.agent.localapi.LocalApiClient;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.Limits;
-import dev.fileswarm.agent.service.SearchRequest;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
@@ -221,14 +220,10 @@ class PageRoutesTest {
     }
 
     @Test
-    void files_are_searched_as_in_the_own_process() throws Exception {
+    void files_are_searched_at_the_tracker() throws Exception {
         agents.tracker.addPeer("bob", null, true);
         agents.tracker.addOffer("abc.txt", "bob", ContentId.parse(CONTENT));
-        SearchRequest request = new SearchRequest("abc", 7);
 
-        assertThat(new LocalApiClient(page.address).agent().search(request))
-                .hasSize(1)
-                .isEqualTo(agents.agent("anna").search(request));
         assertThat(page.post("search", "abc").at("/0/owner").asString()).isEqualTo("bob");
     }
 
