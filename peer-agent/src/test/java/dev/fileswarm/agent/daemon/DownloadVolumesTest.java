@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class DownloadVolumesTest extends ProviderAndAgent {
     private FetchRequest request(Path target, List<Integer> chunks) {
-        return new FetchRequest.Chunks(
-                        wanted.content(),
-                        chunks,
-                        new FetchTarget(target.getParent(), target.getFileName().toString(), false),
-                        FetchOptions.givingUpAfter(20))
-                .withUmask(new Umask(0077));
+        FetchTarget destination = new FetchTarget(
+                target.getParent().toString(), target.getFileName().toString(), false, new Umask(0077));
+        FetchOptions options = FetchOptions.givingUpAfter(20);
+        return chunks == null
+                ? new FetchRequest.File(wanted.content(), destination, options)
+                : new FetchRequest.Chunks(wanted.content(), chunks, destination, options);
     }
 
     private void downloadInTwoRuns(Path target) throws Exception {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.daemon;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.gateway.TlsFiles;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.service.GatewayService;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,7 +24,7 @@ final class TestGateway implements AutoCloseable {
     /** Patient enough for a busy machine. */
     static final GatewaySettings.Bounds PATIENT = bounds(Duration.ofSeconds(30), Duration.ofSeconds(30));
 
-    final Gateways.Address address;
+    final GatewayService.Address address;
     final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)

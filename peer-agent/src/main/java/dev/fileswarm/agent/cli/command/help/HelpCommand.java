@@ -6,18 +6,22 @@ import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import java.io.PrintStream;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+@NullMarked
 @CommandLine.Command(
         name = "help",
         description = "List the commands, or describe one",
         footer = {"", "Examples:", "  fileswarm help --all", "  fileswarm help rollouts", "  fileswarm help list"})
 public final class HelpCommand extends Command {
     @Parameters(index = "0", arity = "0..1", paramLabel = "COMMAND", description = "Command or topic to describe.")
+    @Nullable
     String name;
 
     @Option(
@@ -26,6 +30,7 @@ public final class HelpCommand extends Command {
     boolean all;
 
     @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it
     CommandSpec spec;
 
     @Override
