@@ -17,6 +17,7 @@ import dev.fileswarm.agent.service.LookupService.Offers;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +74,8 @@ public final class ListCommand extends Command {
                     found.rows(),
                     output().wording("no online peer offers any files", "no files are offered by anybody online"));
         if (found.rows().isEmpty()) ArtifactRows.noteOmitted(this, artifacts, null, null, _ -> true);
-        if (!member().lookups().ranInAgent()) keep(found); // a running agent keeps the list itself
+        // A running agent keeps the list itself, but one that has just started has none yet.
+        if (!member().lookups().ranInAgent() || !Files.exists(home().tableFile())) keep(found);
         if (found.cut()) output().note(MORE);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("count", found.rows().size());
