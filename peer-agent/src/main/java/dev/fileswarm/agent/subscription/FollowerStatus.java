@@ -81,9 +81,13 @@ final class FollowerStatus {
         goalChanged();
     }
 
+    /** A first attempt counts as downloading: a watcher takes a subscriber that waits with a reason for one without a source. */
     synchronized void beginRestoring(String reason) {
         restoring = reason;
-        if (isLive() || progress.state() == SubscriberProgress.State.WAITING) set(SubscriberProgress.waiting(reason));
+        boolean isWaiting = progress.state() == SubscriberProgress.State.WAITING;
+        if (goal != null && (isLive() || (isWaiting && !reason.equals(progress.reason()))))
+            set(new SubscriberProgress(
+                    SubscriberProgress.State.DOWNLOADING, 0, goal.version().size(), 0, 0, reason));
     }
 
     synchronized void endRestoring() {

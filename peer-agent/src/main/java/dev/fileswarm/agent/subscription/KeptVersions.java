@@ -14,6 +14,7 @@ import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -162,6 +163,8 @@ final class KeptVersions {
         status.beginRestoring(Reasons.missing(changes, version.number()));
         try (Restoration restoration = new Restoration(folder, store, files)) {
             restoration.restore(version, changes.missing(), downloader);
+        } catch (NoSuchFileException e) {
+            return changes; // more was deleted meanwhile, which the next check finds
         } finally {
             status.endRestoring();
         }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.store.Folders;
@@ -102,9 +103,10 @@ class SubscriberRepairsTest extends SubscriberFixture {
 
         Files.delete(version(2).resolve("name"));
         subscribe(2, null);
-        assertThat(await(status -> status.progress().reason() != null).progress())
-                .matches(progress ->
-                        progress.state() == State.WAITING && progress.reason().startsWith("v2 lacks \"name\""));
+        SubscriberProgress first =
+                await(status -> status.progress().reason() != null).progress();
+        assertThat(first.reason()).startsWith("v2 lacks \"name\"");
+        assertThat(await(State.WAITING, 2).progress().reason()).isEqualTo(first.reason());
     }
 
     @Test

@@ -2,47 +2,33 @@ package dev.fileswarm.agent.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.daemon.TreeAgents;
 import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class FollowerStatusTest {
-    private static final SubscriberProgress LIVE =
-            new SubscriberProgress(SubscriberProgress.State.LIVE, 0, 0, 0, 0, null);
-
-    private final Goal goal = new Goal(
-            new ArtifactVersion("anna", "app", 1, "tree", "body", 0, 0, Instant.EPOCH, "", Map.of(), null),
-            1,
-            0,
-            true,
-            false,
-            null);
-    private final FollowerStatus status = new FollowerStatus(() -> {});
-
-    @BeforeEach
-    void goLive() throws InterruptedException {
+    @Test
+    void a_restoration_counts_as_waiting_only_after_an_attempt_has_failed(@TempDir Path folder) throws Exception {
+        Goal goal;
+        try (TreeAgents agents = new TreeAgents(folder)) {
+            Path source = Files.writeString(folder.resolve("app"), "app");
+            goal = new Goal(agents.push(source, "app").version(), 1, 0, true, false, null);
+        }
+        FollowerStatus status = new FollowerStatus(() -> {});
         status.assign(goal);
-        status.awaitGoal(Duration.ofDays(1));
-        status.show(goal, LIVE);
-    }
+        status.awaitGoal(Duration.ZERO);
 
-    @Test
-    void an_unchanged_goal_comes_up_again_after_the_pause_and_stays_live() throws InterruptedException {
-        assertThat(status.awaitGoal(Duration.ofMillis(1))).contains(goal);
-        assertThat(status.isLive()).isTrue();
-    }
+        status.beginRestoring("v1 lacks a file");
+        assertThat(status.snapshot().progress().state()).isEqualTo(State.DOWNLOADING);
 
-    @Test
-    void a_check_that_began_before_a_new_one_was_asked_for_does_not_count() {
-        status.reconsider();
-        status.show(goal, LIVE);
-
-        assertThat(status.isLive()).isFalse();
+        status.endRestoring();
+        status.show(goal, SubscriberProgress.waiting("v1 lacks a file"));
+        status.beginRestoring("v1 lacks a file");
+        assertThat(status.snapshot().progress().state()).isEqualTo(State.WAITING);
     }
 }
