@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.service.WriterChange;
@@ -122,6 +123,18 @@ public final class Artifacts {
     public synchronized TagChange startRollout(Reference reference, Reference.Tag tag, Strategy strategy)
             throws AgentException, IOException {
         return move(withOwner(reference), new Publisher.Move(tag, strategy));
+    }
+
+    /** Fails if moving the tag to the reference's version would delete all files or all bytes on its receivers. */
+    public synchronized void requireNotEmptying(Reference reference, Reference.Tag tag)
+            throws AgentException, IOException {
+        Reference source = withOwner(reference);
+        explaining(source, () -> {
+            WriteAccess artifact = access(source);
+            SignedVersion next = resolver.target(artifact.owner(), artifact.name(), source.selector());
+            if (next.size() == 0) new ShrinkGuard(tracker.artifacts(), self).checkMove(next, tag);
+            return next;
+        });
     }
 
     /** Moves a tag back to its last good version. */

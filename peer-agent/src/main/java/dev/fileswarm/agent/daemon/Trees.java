@@ -62,14 +62,23 @@ record Trees(
     }
 
     @Override
-    public TagChange tag(String reference, String tag) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.tag(parse(reference), parseTag(tag)));
+    public TagChange tag(String reference, String tag, boolean allowEmpty)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> {
+            if (!allowEmpty) artifacts.requireNotEmptying(parse(reference), parseTag(tag));
+            return artifacts.tag(parse(reference), parseTag(tag));
+        });
     }
 
     @Override
-    public TagChange startRollout(RolloutRequest request) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(
-                () -> artifacts.startRollout(parse(request.reference()), parseTag(request.tag()), request.strategy()));
+    public TagChange startRollout(RolloutRequest request, boolean allowEmpty)
+            throws AgentException, IOException, InterruptedException {
+        Reference version = parse(request.reference());
+        Reference.Tag tag = parseTag(request.tag());
+        return DiskProblems.explaining(() -> {
+            if (!allowEmpty) artifacts.requireNotEmptying(version, tag);
+            return artifacts.startRollout(version, tag, request.strategy());
+        });
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class Importer {
 
             if (same.isPresent() && selection.included().stream().allMatch(same.get()::has)) {
                 ArtifactVersion version = same.get().version();
-                trees.tag(version.reference(), source.tag().name());
+                trees.tag(version.reference(), source.tag().name(), /* allowEmpty= */ true);
                 folder.delete();
                 return selection.report(version, /* created= */ false, commit, 0);
             }
@@ -141,7 +141,7 @@ public final class Importer {
             throws AgentException, IOException, InterruptedException {
         if (smaller.number() == larger.number()) return;
         for (ArtifactTag tag : trees.tags(smaller.reference())) {
-            if (tag.version() == smaller.number()) trees.tag(larger.reference(), tag.name());
+            if (tag.version() == smaller.number()) trees.tag(larger.reference(), tag.name(), /* allowEmpty= */ true);
         }
         listener.note("v" + larger.number() + " has all files of v" + smaller.number()
                 + "; to free that version's space: fileswarm rm " + smaller.reference());

@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.TrackerException;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares a push with the version that its tag points to, because receivers delete what a new version lacks. An unmounted
+ * Compares a new version with the version that its tag points to, because receivers delete what a new version lacks. An unmounted
  * disk or a failed build must not empty every subscriber's folder. Verifies no signatures. Thread-safe.
  */
 @NullMarked
@@ -28,9 +30,13 @@ public final class ShrinkGuard {
     /** The version that the request's tag points to, or null if the tag does not exist. */
     public @Nullable SignedVersion current(PushRequest request) throws TrackerException {
         PushTarget target = PushTarget.parse(request.name());
+        return current(Objects.requireNonNullElse(target.owner(), self), target.name(), target.tag());
+    }
+
+    private @Nullable SignedVersion current(PeerName owner, ArtifactName name, Reference.Tag tag)
+            throws TrackerException {
         try {
-            return tracker.tag(Objects.requireNonNullElse(target.owner(), self), target.name(), target.tag())
-                    .version();
+            return tracker.tag(owner, name, tag).version();
         } catch (TrackerProblemException e) {
             if (e.status() == 404) return null;
             throw e;
@@ -58,7 +64,7 @@ public final class ShrinkGuard {
         String emptiness = request.path() + emptiness(scan);
         if (current == null || current.files() == 0) return isEmpty ? emptiness : null;
         String former = ArtifactVersion.of(current).reference();
-        if (scan.fileCount() == 0 || (isEmpty && current.size() > 0)) {
+        if (empties(current, scan.fileCount(), scan.totalFileBytes())) {
             throw new AgentException(
                     ErrorCode.EMPTY_PUSH,
                     emptiness + "; pushing it would delete the contents of " + former + " ("
@@ -69,6 +75,23 @@ public final class ShrinkGuard {
         if (2 * scan.totalFileBytes() < current.size())
             return shrank("bytes", scan.totalFileBytes(), current.size(), former);
         return null;
+    }
+
+    /** Refuses to move a tag to an existing version that would remove all files or all bytes of the tag's version. */
+    public void checkMove(SignedVersion next, Reference.Tag tag) throws AgentException, TrackerException {
+        SignedVersion current = current(next.owner(), next.name(), tag);
+        if (current == null || !empties(current, next.files(), next.size())) return;
+        throw new AgentException(
+                ErrorCode.EMPTY_PUSH,
+                ArtifactVersion.of(next).reference() + " has no data; moving " + tag
+                        + " to it would delete the contents of "
+                        + ArtifactVersion.of(current).reference() + " (" + Count.of(current.files(), "file")
+                        + ") on every receiver",
+                "name another version, or add --allow-empty");
+    }
+
+    private static boolean empties(SignedVersion current, long files, long bytes) {
+        return (files == 0 && current.files() > 0) || (bytes == 0 && current.size() > 0);
     }
 
     private static String emptiness(ScanSummary scan) {

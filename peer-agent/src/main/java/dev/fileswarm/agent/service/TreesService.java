@@ -22,10 +22,12 @@ public interface TreesService {
     List<ArtifactTag> tags(String reference) throws AgentException, IOException, InterruptedException;
 
     /** Points a tag at the version that a reference names. For the artifact's owner and writers. */
-    TagChange tag(String reference, String tag) throws AgentException, IOException, InterruptedException;
+    TagChange tag(String reference, String tag, boolean allowEmpty)
+            throws AgentException, IOException, InterruptedException;
 
     /** Like {@link #tag}, with a strategy. It replaces another strategy for the same version until that is released. */
-    TagChange startRollout(RolloutRequest request) throws AgentException, IOException, InterruptedException;
+    TagChange startRollout(RolloutRequest request, boolean allowEmpty)
+            throws AgentException, IOException, InterruptedException;
 
     /** Moves a tag back to the version that it had before its last move. */
     TagChange rollBack(RolloutRequest request) throws AgentException, IOException, InterruptedException;

@@ -81,7 +81,7 @@ class GatewayClientsTest {
             Map<String, Instant> before = new HashMap<>();
             for (String path : paths) before.put(path, lastModified(gateway, path, "bad release"));
 
-            agents.agent("anna").trees().tag("app:v1", "latest");
+            agents.agent("anna").trees().tag("app:v1", "latest", false);
 
             for (String path : paths)
                 assertThat(lastModified(gateway, path, "good release")).as(path).isAfter(before.get(path));

@@ -94,14 +94,14 @@ class SubscribedVersionsTest extends SubscriberFixture {
         subscribe(2, null);
         rollOut("one");
         rollOut("two");
-        agents.agent("anna").trees().tag(APP + ":v1", "latest");
+        agents.agent("anna").trees().tag(APP + ":v1", "latest", false);
         tracker.release(APP);
 
         assertThat(await(State.LIVE, 1).progress().bytesReceived()).isZero();
         assertThat(current()).isEqualTo("one");
 
         edit(version(2).resolve("name"), "damaged");
-        agents.agent("anna").trees().tag(APP + ":v2", "latest");
+        agents.agent("anna").trees().tag(APP + ":v2", "latest", false);
         tracker.release(APP);
         await(State.LIVE, 2);
         assertThat(current()).isEqualTo("two");

@@ -85,7 +85,7 @@ class SubscriberDisksTest extends SubscriberFixture {
             rollOut("two");
             fillDisk.run();
 
-            agents.agent("anna").trees().tag(APP + ":v1", "latest");
+            agents.agent("anna").trees().tag(APP + ":v1", "latest", false);
             tracker.release(APP);
 
             await(State.LIVE, 1);

@@ -116,7 +116,7 @@ class SubscriberRepairsTest extends SubscriberFixture {
         rollOut("two");
         edit(into.resolve("current/lib/code"), "mine");
 
-        agents.agent("anna").trees().tag(APP + ":v1", "latest");
+        agents.agent("anna").trees().tag(APP + ":v1", "latest", false);
         tracker.release(APP);
 
         await(State.LIVE, 1);

@@ -82,6 +82,11 @@ public final class RolloutCommand extends Command {
     @Option(names = "--all", description = "With status: list every subscriber, also on a terminal.")
     boolean all;
 
+    @Option(
+            names = "--allow-empty",
+            description = "With start: move the tag even if the version has no data and the tag's version has some.")
+    boolean allowEmpty;
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Reference reference = ArtifactLookup.parse(name);
@@ -92,6 +97,8 @@ public final class RolloutCommand extends Command {
                     "--tag, --canary and --together are only for rollout start",
                     "leave them out, and name a tag as " + reference.name() + ":TAG");
         }
+        if (allowEmpty && action != Action.START)
+            throw CommandFailure.usage("--allow-empty is only for rollout start", "leave it out");
         if (all && (action != Action.STATUS || goal.waits()))
             throw CommandFailure.usage("--all is only for rollout status without waiting", "leave it out");
         switch (action) {
@@ -113,7 +120,11 @@ public final class RolloutCommand extends Command {
         String tag = Objects.requireNonNullElse(movedTag, Reference.Tag.LATEST.name());
         RolloutRequest request = new RolloutRequest(version.toString(), tag, strategy.strategy());
         TagMoves.follow(
-                invocation(), "rolling out", agent().trees().startRollout(request), new Reference.Tag(tag), goal);
+                invocation(),
+                "rolling out",
+                agent().trees().startRollout(request, allowEmpty),
+                new Reference.Tag(tag),
+                goal);
     }
 
     private void status(Reference reference, Goal goal) throws IOException, AgentException, InterruptedException {

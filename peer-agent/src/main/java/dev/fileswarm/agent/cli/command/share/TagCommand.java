@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.TagChange;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Creates or moves a tag. */
@@ -31,11 +32,16 @@ public final class TagCommand extends Command {
     @Parameters(index = "1", paramLabel = "TAG", description = "The tag to create or move.")
     String tag = "";
 
+    @Option(
+            names = "--allow-empty",
+            description = "Move the tag even if the version has no data and the tag's version has some.")
+    boolean allowEmpty;
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         String source = ArtifactLookup.parse(reference).toString();
         TagChange change =
-                FetchingAgent.lookUp(invocation(), agent -> agent.trees().tag(source, tag));
+                FetchingAgent.lookUp(invocation(), agent -> agent.trees().tag(source, tag, allowEmpty));
         output().done(describe(change));
         output().result(TagMoves.report(output(), change, tag));
         return ExitStatus.OK;

@@ -61,6 +61,19 @@ class PushGuardsTest {
     }
 
     @Test
+    void promoting_an_empty_version_is_refused_like_pushing_it() {
+        succeed(anna, "push", empty.toString(), name + ":beta");
+
+        for (var ran : List.of(anna.run("tag", name + ":beta", "latest"), anna.run("rollout", "start", name + ":v2"))) {
+            assertThat(ran.status()).as(ran.err()).isEqualTo(1);
+            assertThat(ran.err()).contains("anna/" + name + ":v1 (3 files)", "--allow-empty");
+        }
+        succeed(anna, "tag", name + ":beta", "other");
+        assertThat(anna.run("tag", name + ":beta", "latest", "--allow-empty").out())
+                .contains("(was v1)");
+    }
+
+    @Test
     void an_unmounted_folder_is_refused_also_in_a_dry_run_and_with_empty_placeholders() throws IOException {
         assertRefused(anna, "push", empty.toString(), name);
         assertRefused(anna, "push", empty.toString(), name, "--dry-run");
