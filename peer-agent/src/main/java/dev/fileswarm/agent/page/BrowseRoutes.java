@@ -10,7 +10,6 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.LinkRequest;
-import dev.fileswarm.agent.tracker.OfferFilter;
 import dev.fileswarm.agent.tree.TreeDiff;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
@@ -84,12 +83,7 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         api.query(
                 "files",
                 () -> new FileList(OfferedFile.of(agent.people().table().rows()), monitor.isTableTruncated()));
-        api.call("search", String.class, words -> {
-            OfferFilter filter = words.isBlank() ? OfferFilter.ALL : OfferFilter.ofWords(words);
-            return OfferedFile.of(agent.lookups()
-                    .offers(filter.onlyOnline(), MAX_SEARCH_RESULTS)
-                    .rows());
-        });
+        api.call("search", String.class, words -> OfferedFile.of(agent.lookups().search(words, MAX_SEARCH_RESULTS)));
         api.call("copies", Contents.class, contents -> copies.of(parse(contents.ids())));
         api.call("gateway/links", LinkTarget.class, target -> agent.gateway().link(target.toRequest()));
         api.query("artifacts", monitor::artifacts);

@@ -35,6 +35,12 @@ public interface LookupService {
 
     Offers offers(OfferFilter filter, int limit) throws AgentException, IOException;
 
+    /** Returns the first offers of online machines whose names have the words; all of them for a blank text. */
+    default List<FileRow> search(String words, int limit) throws AgentException, IOException {
+        return offers((words.isBlank() ? OfferFilter.ALL : OfferFilter.ofWords(words)).onlyOnline(), limit)
+                .rows();
+    }
+
     /**
      * Finds the one file that a name, a content id or a prefix of an id means.
      *

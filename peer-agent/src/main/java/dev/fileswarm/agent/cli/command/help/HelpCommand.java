@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.failure.UnknownCommand;
 import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import java.io.PrintStream;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class HelpCommand extends Command {
         CommandLine shown = name == null || topic.isPresent()
                 ? program
                 : program.getSubcommands().get(name);
-        if (shown == null) throw UnknownCommand.ofHelpTopic(name, surroundings());
+        if (shown == null) throw UnknownCommand.ofHelpTopic(Objects.requireNonNull(name), surroundings());
         Overview overview = new Overview(program.getCommandSpec(), Screen.ofOut(surroundings()));
         PrintStream out = surroundings().out();
         if (output().isJson() && topic.isPresent())
