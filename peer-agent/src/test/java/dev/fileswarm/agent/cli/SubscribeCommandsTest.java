@@ -165,7 +165,9 @@ class SubscribeCommandsTest {
         Await.until(() -> ben.run("subscriptions").err().contains("kept " + left + " (4 B"));
         assertThat(ben.run("subscriptions", "--json").out())
                 .contains("\"leftovers\":[{\"folder\":\"" + left + "\",\"bytes\":4,\"inUse\":false");
-        assertThat(ben.run("doctor").out()).contains(left + " is left over, with 4 B");
+        assertThat(ben.run("doctor").out())
+                .contains("note  subscribe  " + left + " is left over, with 4 B")
+                .doesNotContain("all is well");
     }
 
     @Test

@@ -33,12 +33,20 @@ public final class DoctorCommand extends Command {
             throw CommandFailure.failed(
                     "problems-found", Count.of(wrong, "problem") + " found", null, "fix them in the order listed");
         }
-        output().line(output().wording("No problems found", "all is well"));
+        output().line(
+                        findings.stream().anyMatch(DoctorCommand::isAboutSubscription)
+                                ? "the setup is fine, but a subscription needs attention"
+                                : output().wording("No problems found", "all is well"));
         return ExitStatus.OK;
     }
 
+    private static boolean isAboutSubscription(Finding finding) {
+        return finding.about().equals(SubscriptionHealth.ABOUT);
+    }
+
     private void show(Finding finding) {
-        String verdict = finding.isFine() ? "ok" : output().wording("FAIL", "WRONG");
+        String passed = isAboutSubscription(finding) ? "note" : "ok";
+        String verdict = finding.isFine() ? passed : output().wording("FAIL", "WRONG");
         String text = output().wording(finding.summary(), finding.found());
         output().line(
                         (finding.isFine() ? Style.SUCCESS : Style.ERROR).of(String.format("%-5s", verdict)),

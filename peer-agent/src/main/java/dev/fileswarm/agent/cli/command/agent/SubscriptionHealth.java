@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /** What {@code status} and {@code doctor} say about subscriptions. None of it changes their exit status. */
 @NullMarked
 record SubscriptionHealth(List<SubscriptionStatus> statuses) {
-    private static final String ABOUT = "subscribe";
+    static final String ABOUT = "subscribe";
 
     /** Asks the running agent. Without one there is nothing to say. */
     static SubscriptionHealth of(Home home) {
