@@ -7,10 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DebianPackageTest {
+class PackagingTest {
     private static final Path PACKAGING =
             Path.of(System.getProperty("fileswarm.launcher")).resolveSibling("packaging");
 
@@ -41,6 +42,17 @@ class DebianPackageTest {
                 .contains("KillMode=process")
                 .noneMatch(
                         line -> line.matches("(PrivateDevices|DevicePolicy|ProtectClock|ProtectProc|ProcSubset)=.*"));
+    }
+
+    @Test
+    void the_images_build_context_names_the_pom_of_every_module() throws Exception {
+        List<String> exceptions = Pattern.compile("<module>(.*)</module>")
+                .matcher(Files.readString(PACKAGING.resolveSibling("pom.xml")))
+                .results()
+                .map(module -> "!" + module.group(1) + "/pom.xml")
+                .toList();
+
+        assertThat(exceptions).isNotEmpty().isSubsetOf(Files.readAllLines(PACKAGING.resolveSibling(".dockerignore")));
     }
 
     private static String run(String... command) throws Exception {
