@@ -59,7 +59,7 @@ class DownloadVolumesTest extends ProviderAndAgent {
                     .hasMessageContaining("does not allow ':' in names");
             assertThatThrownBy(() -> new Volume(exfat.root()).requireSymbolicLinks("latest"))
                     .hasMessageContaining("does not support symbolic links");
-            assertThat(exfat.root()).isEmptyDirectory();
+            exfat.awaitEmpty();
         }
     }
 

@@ -356,7 +356,7 @@ class TreeDownloadsTest {
                     failureOf(() -> ben.fetch(request(version, volume.root().resolve("tree")), NOBODY));
 
             assertThat(refusal).hasMessageContaining("latest").hasMessageContaining("symbolic links");
-            assertThat(volume.root()).isEmptyDirectory();
+            volume.awaitEmpty();
         }
     }
 

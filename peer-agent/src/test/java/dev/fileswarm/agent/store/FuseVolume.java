@@ -2,6 +2,7 @@ package dev.fileswarm.agent.store;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.agent.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,11 @@ public record FuseVolume(Path root) implements AutoCloseable {
     /** Mounts mergerfs without a page cache, and so without shared memory mappings. */
     public static FuseVolume withoutMmap(Path scratch) throws Exception {
         return mount(scratch, "mkdir branch && mergerfs -o cache.files=off,minfreespace=1M \"$PWD/branch\" mount");
+    }
+
+    /** FUSE releases a closed file asynchronously. Until then, one that was deleted is listed as {@code .fuse_hidden...}. */
+    public void awaitEmpty() {
+        Await.until(() -> root.toFile().list().length == 0);
     }
 
     private static FuseVolume mount(Path scratch, String script) throws Exception {
