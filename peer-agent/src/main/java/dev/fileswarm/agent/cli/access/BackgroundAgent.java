@@ -51,6 +51,9 @@ public final class BackgroundAgent {
     /** Process numbers of the agents that this process has started: one identity's command may start another's. */
     private static final Set<Long> STARTED = ConcurrentHashMap.newKeySet();
 
+    /** The code of the failure if an agent exits or hangs before it answers. */
+    public static final String NOT_STARTED = "agent-not-started";
+
     private BackgroundAgent() {}
 
     public static Optional<AgentService> running(Home home) throws IOException {
@@ -226,7 +229,7 @@ public final class BackgroundAgent {
     }
 
     private static CommandFailure notStarted(String why, String whatToTry) {
-        return CommandFailure.failed("agent-not-started", "cannot start the agent", why, whatToTry);
+        return CommandFailure.failed(NOT_STARTED, "cannot start the agent", why, whatToTry);
     }
 
     /** Says what it said last itself, and not an earlier one. @param loggedBytes how long the log was before it started */

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.access.Member;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.AgentException;
@@ -39,6 +40,10 @@ public abstract class Command implements Callable<Integer> {
         } catch (IOException e) {
             // An agent exits if the tracker refuses it at its start.
             if (invocation.hasStartedAgent() && BackgroundAgent.hasEnded(e)) member().requireNotBanned();
+            throw e;
+        } catch (CommandFailure e) {
+            // It may do so before this command has reached it.
+            if (BackgroundAgent.NOT_STARTED.equals(e.code())) member().requireNotBanned();
             throw e;
         } finally {
             invocation.close();
