@@ -37,6 +37,7 @@ class QueriesOnGivenStoreTest extends QueriesTest {
             "find writers: filter {}",
             "find subscriptions: filter {}",
             "find subscriberReports: filter {}",
+            "find rollouts: filter {}",
             "find blocks: filter {}",
             "find messages: filter {}",
             "find offers: filter {}");
