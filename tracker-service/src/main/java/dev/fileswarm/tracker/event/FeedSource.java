@@ -34,6 +34,7 @@ class FeedSource {
             case PeerEvent.SignedOut out ->
                 feed.tell(new FeedEvent.SignedOut(
                         out.name(), out.session() == null ? null : out.session().id()));
+            case PeerEvent.GroupsChanged ignored -> {}
             // Nobody is here yet, or any more: coming and going are told besides.
             case PeerEvent.Registered ignored -> {}
             case PeerEvent.Deregistered ignored -> {}

@@ -9,6 +9,8 @@ public enum Quota {
     VERSIONS_PER_PEER(100_000),
     TAGS_PER_ARTIFACT(100),
     SUBSCRIPTIONS_PER_PEER(1_000),
+    /** Older entries of the audit log are dropped. */
+    AUDIT_ENTRIES_PER_ACTION(5_000),
 
     /** A quarter of all that there are: some thousand agents behind one address fit, each with its stream of events. */
     CONNECTIONS_PER_ADDRESS(2_000);

@@ -111,25 +111,7 @@ class Accounts {
     private Optional<PeerDocument> insert(PeerName name, byte[] key) {
         Instant now = clock.instant();
         try {
-            peers.insert(new PeerDocument(
-                    name.key(),
-                    name.text(),
-                    key,
-                    now,
-                    now,
-                    now,
-                    false,
-                    0,
-                    0,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null));
+            peers.insert(PeerDocument.joining(name, key, null, List.of(), now));
             presence.tell(new PeerEvent.Registered(name));
             return Optional.empty();
         } catch (DuplicateKeyException e) {

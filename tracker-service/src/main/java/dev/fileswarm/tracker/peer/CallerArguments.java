@@ -1,9 +1,11 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.tracker.audit.RequestOrigin;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
+import java.util.Optional;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.core.MethodParameter;
 import org.springframework.security.core.Authentication;
@@ -12,13 +14,15 @@ import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
 import org.springframework.stereotype.Component;
 import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Gives a controller the one who calls, its session, and the address the call came from, as parameters. */
 @Component
-class CallerArguments implements HandlerMethodArgumentResolver, WebMvcConfigurer {
+class CallerArguments implements HandlerMethodArgumentResolver, WebMvcConfigurer, RequestOrigin {
     static {
         // They are no part of the request that the contract describes.
         SpringDocUtils.getConfig().addRequestWrapperToIgnore(Caller.class, CallerHost.class, CallerSession.class);
@@ -52,7 +56,15 @@ class CallerArguments implements HandlerMethodArgumentResolver, WebMvcConfigurer
         return parameter.getParameterType() == CallerSession.class ? session() : caller();
     }
 
-    private static Caller caller() {
+    @Override
+    public Optional<String> address() {
+        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
+                ? Optional.of(addresses.of(current.getRequest()).text())
+                : Optional.empty();
+    }
+
+    @Override
+    public Caller caller() {
         return attribute(TokenIntrospector.CALLER) instanceof Caller caller ? caller : Caller.STRANGER;
     }
 

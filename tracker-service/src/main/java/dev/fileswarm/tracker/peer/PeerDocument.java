@@ -24,6 +24,9 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param leavingSince set while a deregistration is under way
  * @param extraAddresses further IP addresses at which the tracker found its key; null for none
  * @param agentVersion as reported at the last sign-in; null if none was reported
+ * @param enrollment null for a member that joined before version 0.3.0
+ * @param groups null for none
+ * @param status null before the first report
  */
 @Document("peers")
 record PeerDocument(
@@ -46,9 +49,42 @@ record PeerDocument(
         Instant credentialUntil,
         Instant leavingSince,
         List<String> extraAddresses,
-        String agentVersion) {
+        String agentVersion,
+        Enrollment enrollment,
+        List<String> groups,
+        MachineStatus status) {
     static final String ANNOUNCED_EPOCH = "announcedEpoch";
     static final String ANNOUNCED_SEQUENCE = "announcedSequence";
+
+    /** A new member, which is offline until it signs in. */
+    static PeerDocument joining(PeerName name, byte[] key, Enrollment enrollment, List<String> groups, Instant now) {
+        return new PeerDocument(
+                name.key(),
+                name.text(),
+                key,
+                now,
+                now,
+                now,
+                false,
+                0,
+                0,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                enrollment,
+                groups,
+                null);
+    }
+
+    boolean isEphemeral() {
+        return enrollment != null && enrollment.ephemeral();
+    }
 
     PeerName peerName() {
         return PeerName.of(name);
@@ -71,7 +107,9 @@ record PeerDocument(
                 registeredAt,
                 lastSeenAt,
                 hasLease(now) ? addresses() : List.of(),
-                agentVersion);
+                agentVersion,
+                groups == null ? List.of() : groups.stream().sorted().toList(),
+                isEphemeral());
     }
 
     /** The same, up to where it has announced at least; null where that is not known. */
@@ -95,7 +133,10 @@ record PeerDocument(
                 credentialUntil,
                 leavingSince,
                 extraAddresses,
-                agentVersion);
+                agentVersion,
+                enrollment,
+                groups,
+                status);
     }
 
     private List<PeerAddress> addresses() {

@@ -10,6 +10,8 @@ import java.util.List;
  * @param key the raw Ed25519 key in base64url; null for a name without one, which is never a source
  * @param addresses none while it is offline
  * @param agentVersion null if the peer reported none
+ * @param groups the groups that the operator has put it in, sorted and in lower case
+ * @param ephemeral whether it joined by an ephemeral invitation
  */
 public record PeerInfo(
         PeerName name,
@@ -18,16 +20,35 @@ public record PeerInfo(
         Instant registeredAt,
         Instant lastSeenAt,
         List<PeerAddress> addresses,
-        String agentVersion) {
+        String agentVersion,
+        List<String> groups,
+        boolean ephemeral) {
+    /** A permanent member without groups. */
+    public PeerInfo(
+            PeerName name,
+            String key,
+            boolean online,
+            Instant registeredAt,
+            Instant lastSeenAt,
+            List<PeerAddress> addresses,
+            String agentVersion) {
+        this(name, key, online, registeredAt, lastSeenAt, addresses, agentVersion, List.of(), false);
+    }
+
+    /** Whether it is ephemeral and offline. Lists leave such a member out, and no rollout waits for it. */
+    public boolean vanished() {
+        return ephemeral && !online;
+    }
+
     /** As it looks to somebody who must not know whether it was here after that. */
     PeerInfo asOfflineSince(Instant since) {
         Instant lastSeen = lastSeenAt.isAfter(since) ? since : lastSeenAt;
-        return new PeerInfo(name, key, false, registeredAt, lastSeen, List.of(), agentVersion);
+        return new PeerInfo(name, key, false, registeredAt, lastSeen, List.of(), agentVersion, groups, ephemeral);
     }
 
     /** As it was when it came, where it may have gone since. */
     public PeerInfo asOnline() {
-        return new PeerInfo(name, key, true, registeredAt, lastSeenAt, addresses, agentVersion);
+        return new PeerInfo(name, key, true, registeredAt, lastSeenAt, addresses, agentVersion, groups, ephemeral);
     }
 
     public boolean hasKey() {

@@ -308,6 +308,9 @@ class PeerTimesTest {
                 null,
                 null,
                 null,
+                null,
+                null,
+                null,
                 null);
     }
 

@@ -74,6 +74,9 @@ class RenewalsOnGivenStoreTest {
                 peer.credentialUntil(),
                 peer.leavingSince(),
                 peer.extraAddresses(),
+                null,
+                null,
+                null,
                 null);
     }
 }
