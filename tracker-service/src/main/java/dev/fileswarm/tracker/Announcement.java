@@ -26,6 +26,7 @@ record Announcement(
         String joinSecret,
         List<HostAddresses.Address> addresses,
         boolean servesAgent) {
+    private static final String JOIN_LINK_FILE = "join-link";
 
     /** Prints the banner. Piped output has exactly one join link, so further lines with a link go to standard error then. */
     void print(PrintStream out, PrintStream err, boolean terminal) {
@@ -37,6 +38,29 @@ record Announcement(
         if (!terminal) installing().forEach(err::println);
         out.println(lines.getLast());
         out.flush();
+    }
+
+    /** Prints the banner for a shared log. The lines with the join secret go to a private file instead. */
+    void printWithoutSecrets(PrintStream out, DataFolder folder) {
+        List<String> lines = lines(/* terminal= */ true);
+        List<String> secret =
+                lines.stream().filter(line -> line.contains(joinSecret)).toList();
+        if (!secret.isEmpty()) {
+            lines.set(lines.indexOf(secret.getFirst()), line("join link", keep(secret, folder)));
+            lines.removeAll(secret);
+        }
+        lines.forEach(out::println);
+        out.flush();
+    }
+
+    /** Returns where the lines are. A full disk is no reason to stop a tracker that has started. */
+    private static String keep(List<String> lines, DataFolder folder) {
+        try {
+            folder.writeSecret(JOIN_LINK_FILE, String.join("\n", lines) + "\n");
+            return "kept in " + folder.file(JOIN_LINK_FILE);
+        } catch (StartFailure e) {
+            return "not shown here; " + e.getMessage();
+        }
     }
 
     List<String> lines(boolean terminal) {
@@ -82,7 +106,7 @@ record Announcement(
         if (options.mongoUri() != null)
             return terminal ? " (the store is in MongoDB)" : " (accounts and files are in the MongoDB given)";
         return terminal
-                ? " (embedded store; other users of this host can open it)"
+                ? " (embedded store)"
                 : " (embedded store: suits a team, not a city; no login, so keep this host to one user; --mongodb for more)";
     }
 

@@ -6,6 +6,8 @@ import dev.fileswarm.tracker.peer.Cluster;
 import dev.fileswarm.tracker.peer.HalfDoneRemovals;
 import dev.fileswarm.tracker.peer.Operators;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -35,7 +37,7 @@ final class TrackerProcess implements AutoCloseable {
         this.certificate = options.isHttps() ? certificate(options, data) : null;
         this.operator = OperatorToken.in(data);
         if (options.mongoUri() != null) MongoPreflight.check(options.mongoUri());
-        this.store = options.mongoUri() == null ? EmbeddedStore.open(data.store()) : null;
+        this.store = options.mongoUri() == null ? EmbeddedStore.openInProcess(data.store()) : null;
     }
 
     /** Returns when the process is told to end; throws when its store has failed, which takes a new start to mend. */
@@ -47,8 +49,20 @@ final class TrackerProcess implements AutoCloseable {
             Runtime.getRuntime().addShutdownHook(new Thread(tracker::close, "tracker-shutdown"));
             ready = tracker.start();
         }
-        ready.print(System.out, System.err, Terminal.isStandardOutput());
+        tracker.announce(ready);
         tracker.awaitEnd();
+    }
+
+    private void announce(Announcement ready) {
+        if (SystemJournal.receives(SystemJournal.STDOUT)) {
+            ready.printWithoutSecrets(System.out, data);
+            return;
+        }
+        // The banner uses standard error only for further links.
+        PrintStream err = SystemJournal.receives(SystemJournal.STDERR)
+                ? new PrintStream(OutputStream.nullOutputStream())
+                : System.err;
+        ready.print(System.out, err, Terminal.isStandardOutput());
     }
 
     private void awaitEnd() {
@@ -67,6 +81,9 @@ final class TrackerProcess implements AutoCloseable {
         // The order matters at the end: the store closes after everything that uses it.
         application.setRegisterShutdownHook(false);
         application.setLogStartupInfo(false);
+        if (store != null)
+            application.addInitializers(
+                    starting -> starting.getBeanFactory().registerSingleton("embeddedStore", store));
         // As arguments they come before application.properties and the environment.
         ConfigurableApplicationContext started = application.run(properties().entrySet().stream()
                 .map(property -> "--" + property.getKey() + "=" + property.getValue())

@@ -72,6 +72,10 @@ public final class RunningTracker implements AutoCloseable {
         return start(process);
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     /** Waits until it has ended by itself. @return its exit status */
     int awaitEnd() throws InterruptedException {
         if (!process.waitFor(KILL_BOUND_SECONDS, TimeUnit.SECONDS))
@@ -79,7 +83,7 @@ public final class RunningTracker implements AutoCloseable {
         return process.exitValue();
     }
 
-    private static RunningTracker start(ProcessBuilder process) {
+    static RunningTracker start(ProcessBuilder process) {
         try {
             Path log = Files.createTempFile(Files.createDirectories(LOGS), "tracker-", ".log");
             RunningTracker tracker =

@@ -1,6 +1,13 @@
 package dev.fileswarm.tracker.embedded;
 
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoDriverInformation;
+import com.mongodb.client.MongoClient;
+import io.netty.channel.local.LocalAddress;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -8,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A store that speaks MongoDB's wire protocol on loopback and keeps everything it has answered for, through {@code kill
+ * A store that speaks MongoDB's wire protocol and keeps everything it has answered for, through {@code kill
  * -9} and power loss, in a journal in its data folder.
  *
- * <p>It has no login: whoever has an account on this host can read and change it. Ordinary drivers connect to {@link
- * #connectionString()}; what they may use is listed in docs/internals/tracker.md.
+ * <p>It has no login. A tracker's own store therefore has no socket, and is reached by {@link #newClient}. A store on a loopback
+ * port is open to every account on this host, at {@link #connectionString()}. docs/internals/tracker.md lists what clients may use.
  */
 public final class EmbeddedStore implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedStore.class);
@@ -25,6 +32,11 @@ public final class EmbeddedStore implements AutoCloseable {
     private final CompletableFuture<IOException> ended = new CompletableFuture<>();
     private boolean closed;
 
+    /** Opens the store of this folder for this process alone. */
+    public static EmbeddedStore openInProcess(Path dataFolder) {
+        return open(dataFolder, LocalAddress.ANY, new Disk(), StoreFolder.COMPACT_FROM_BYTES);
+    }
+
     /** Opens the store of this folder, which is made when it is missing, on a free port. */
     public static EmbeddedStore open(Path dataFolder) {
         return open(dataFolder, 0);
@@ -36,9 +48,13 @@ public final class EmbeddedStore implements AutoCloseable {
     }
 
     static EmbeddedStore open(Path dataFolder, int port, Disk disk, long compactFromBytes) {
+        return open(dataFolder, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), disk, compactFromBytes);
+    }
+
+    private static EmbeddedStore open(Path dataFolder, SocketAddress address, Disk disk, long compactFromBytes) {
         StoreFolder folder = StoreFolder.open(dataFolder, disk);
         try {
-            return new EmbeddedStore(folder, port, disk, compactFromBytes);
+            return new EmbeddedStore(folder, address, disk, compactFromBytes);
         } catch (IOException e) {
             folder.close();
             throw new EmbeddedStoreException(
@@ -49,7 +65,8 @@ public final class EmbeddedStore implements AutoCloseable {
         }
     }
 
-    private EmbeddedStore(StoreFolder folder, int port, Disk disk, long compactFromBytes) throws IOException {
+    private EmbeddedStore(StoreFolder folder, SocketAddress address, Disk disk, long compactFromBytes)
+            throws IOException {
         this.folder = folder;
         JournaledBackend backend = new JournaledBackend();
         AtomicLong replayed = new AtomicLong();
@@ -69,12 +86,13 @@ public final class EmbeddedStore implements AutoCloseable {
         CommandGate gate = new CommandGate(backend, journal);
         compactor = new Compactor(backend, gate, journal, disk, folder.newJournalPath());
         try {
-            server = new StoreServer(port, backend, () -> new StoreConnection(gate, journal));
+            server = new StoreServer(address, backend, () -> new StoreConnection(gate, journal));
         } catch (IOException e) {
             journal.close();
+            if (!(address instanceof InetSocketAddress socket)) throw e;
             throw new EmbeddedStoreException(
                     "cannot listen on loopback port %d: %s; choose another port, or 0 for any free port"
-                            .formatted(port, e.getCause().getMessage()),
+                            .formatted(socket.getPort(), e.getCause().getMessage()),
                     e);
         }
         // A journal that is mostly about the present is big because there is much, and is left as it is.
@@ -85,14 +103,23 @@ public final class EmbeddedStore implements AutoCloseable {
                 .daemon()
                 .start(() -> compactWhenGrown(first, compactFromBytes));
         log.info(
-                "The embedded store in {} listens on {}. It has no login, so every account on this host"
-                        + " can use it. It keeps all data in memory; use MongoDB for more than about 100,000 files.",
-                folder.path(),
-                connectionString());
+                "The embedded store in {} keeps all data in memory; use MongoDB for more than about 100,000 files.",
+                folder.path());
+        if (address instanceof InetSocketAddress)
+            log.info(
+                    "It listens on {}. It has no login, so every account on this host can use it.", connectionString());
     }
 
+    /** For a store in this process, the host is only a label in the driver's log and metrics. */
     public String connectionString() {
-        return "mongodb://127.0.0.1:" + server.port();
+        return server.address() instanceof InetSocketAddress socket
+                ? "mongodb://127.0.0.1:" + socket.getPort()
+                : "mongodb://embedded.invalid";
+    }
+
+    /** Creates a client of a store that {@link #openInProcess} has opened. */
+    public MongoClient newClient(MongoClientSettings settings, MongoDriverInformation driver) {
+        return InProcessTransport.newClient(server.address(), settings, driver);
     }
 
     /** Answers what was asked before, makes all of it durable, and lets go of the folder. */

@@ -12,18 +12,19 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.local.LocalAddress;
+import io.netty.channel.local.LocalIoHandler;
+import io.netty.channel.local.LocalServerChannel;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Listens on loopback and gives each connection its handlers. */
+/** Listens on a socket or on an in-process address, and gives each connection its handlers. */
 final class StoreServer implements AutoCloseable {
     /** More threads than cores, so that the system shares out the time when long scans are under way. */
     private static final int EVENT_LOOPS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
@@ -32,22 +33,29 @@ final class StoreServer implements AutoCloseable {
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Channel listener;
 
-    StoreServer(int port, JournaledBackend backend, Supplier<StoreConnection> handlers) throws IOException {
+    StoreServer(SocketAddress address, JournaledBackend backend, Supplier<StoreConnection> handlers)
+            throws IOException {
+        boolean isInProcess = address instanceof LocalAddress;
         loops = new MultiThreadIoEventLoopGroup(
-                EVENT_LOOPS, new DefaultThreadFactory("store-io", true), NioIoHandler.newFactory());
-        ChannelFuture bound = new ServerBootstrap()
+                EVENT_LOOPS,
+                new DefaultThreadFactory("store-io", true),
+                isInProcess ? LocalIoHandler.newFactory() : NioIoHandler.newFactory());
+        ServerBootstrap bootstrap = isInProcess
+                ? new ServerBootstrap().channel(LocalServerChannel.class)
+                : new ServerBootstrap()
+                        .channel(NioServerSocketChannel.class)
+                        .childOption(ChannelOption.TCP_NODELAY, true);
+        ChannelFuture bound = bootstrap
                 .group(loops)
-                .channel(NioServerSocketChannel.class)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childHandler(new ChannelInitializer<SocketChannel>() {
+                .childHandler(new ChannelInitializer<Channel>() {
                     @Override
-                    protected void initChannel(SocketChannel channel) {
+                    protected void initChannel(Channel channel) {
                         connections.add(channel);
                         channel.pipeline()
                                 .addLast(new MongoWireProtocolHandler(), new Farewell(backend), handlers.get());
                     }
                 })
-                .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .bind(address)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
@@ -56,8 +64,8 @@ final class StoreServer implements AutoCloseable {
         listener = bound.channel();
     }
 
-    int port() {
-        return ((InetSocketAddress) listener.localAddress()).getPort();
+    SocketAddress address() {
+        return listener.localAddress();
     }
 
     /** No new connections and no new commands; answers that are withheld may still go out. */

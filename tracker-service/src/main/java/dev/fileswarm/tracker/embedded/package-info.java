@@ -2,8 +2,8 @@
  * The embedded store: a MongoDB-speaking server in memory, with a journal on disk that makes every answer durable.
  *
  * <p>For trackers that are given no MongoDB, and for {@code fileswarm store}, which runs it for several trackers. Nothing
- * else in the tracker knows of it: they all talk to it through the ordinary driver, by its {@link
- * dev.fileswarm.tracker.embedded.EmbeddedStore#connectionString() connection string}.
+ * else in the tracker knows of it: they all talk to it through the ordinary driver, over {@code InProcessTransport} or
+ * a loopback port.
  *
  * <p>How it works, from the socket to the disk:
  *
