@@ -7920,6 +7920,162 @@ paths:
       summary: Sign out
       tags:
       - sessions
+  /api/v1/sessions/current/writer-key:
+    put:
+      description: "Until it signs out, the caller is a writer of every artifact whose\
+        \ list of writers has this key. docs/internals/artifacts.md specifies the\
+        \ signature. Feature `writer-keys`."
+      operationId: proveWriterKey
+      requestBody:
+        content:
+          application/json:
+            examples:
+              form:
+                summary: Template (replace the signature)
+                value:
+                  key: 11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo
+                  signature: AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
+            schema:
+              $ref: "#/components/schemas/WriterKeyRequest"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                bad-signature:
+                  $ref: "#/components/examples/bad-signature"
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `bad-signature`: Invalid signature.\
+            \ `no-key`: Key required."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Prove a writer key
+      tags:
+      - artifacts
   /api/v1/subscriber-reports:
     post:
       description: "Each item replaces your last report about its tag. Items about\
@@ -10913,6 +11069,20 @@ components:
       required:
       - key
       - name
+    WriterKeyRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        key:
+          type: string
+          description: The writer's public Ed25519 key.
+          pattern: "^[A-Za-z0-9_-]{43}$"
+        signature:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{86}$"
+      required:
+      - key
+      - signature
     WriterRequest:
       type: object
       additionalProperties: false

@@ -26,6 +26,12 @@ public final class TestWriters {
         return body("counter", counter, "writers", writers, "signature", signer.sign(payload.toString()));
     }
 
+    /** The body of a request with which the member proves the key of {@code writer}. */
+    public static Map<String, Object> proof(TestPeer member, TestPeer writer) {
+        String fields = TestVersion.fields("cluster", member.trackerId(), "member-key", member.key());
+        return body("key", writer.key(), "signature", writer.sign("fileswarm-writer-key/1\n" + fields));
+    }
+
     private static String lower(Object name) {
         return name.toString().toLowerCase(Locale.ROOT);
     }

@@ -9,10 +9,12 @@ import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.swarm.CompleteCopies;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +32,7 @@ class ArtifactQueries {
     private final Peers peers;
     private final Blocks blocks;
     private final CompleteCopies copies;
+    private final WriterKeys writerKeys;
     private final ReportedNumbers reported;
 
     /** An artifact whose owner is still registered. */
@@ -51,12 +54,14 @@ class ArtifactQueries {
             Peers peers,
             Blocks blocks,
             CompleteCopies copies,
+            WriterKeys writerKeys,
             ReportedNumbers reported) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.peers = peers;
         this.blocks = blocks;
         this.copies = copies;
+        this.writerKeys = writerKeys;
         this.reported = reported;
     }
 
@@ -105,7 +110,13 @@ class ArtifactQueries {
         VersionDocument version = versions.find(id, number)
                 .filter(owned.artifact()::contains)
                 .orElseThrow(() -> NotFound.version(id, number));
-        int count = copies.count(version.contents(), blocks.sightOf(reader), except);
+        // Two CI jobs that push the same files must not each take the other's copy for a lasting one.
+        Set<PeerName> leaving = new HashSet<>();
+        if (except != null) {
+            leaving.add(except);
+            leaving.addAll(writerKeys.sharingKeyWith(except));
+        }
+        int count = copies.count(version.contents(), blocks.sightOf(reader), leaving);
         return view(owned.owner(), id.name(), version, count);
     }
 
@@ -193,7 +204,7 @@ class ArtifactQueries {
     }
 
     private VersionView view(PeerInfo owner, String name, VersionDocument version, Sight sight) {
-        return view(owner, name, version, copies.count(version.contents(), sight, null));
+        return view(owner, name, version, copies.count(version.contents(), sight, Set.of()));
     }
 
     private static VersionView view(PeerInfo owner, String name, VersionDocument version, int completeCopies) {

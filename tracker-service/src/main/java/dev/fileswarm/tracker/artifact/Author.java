@@ -1,14 +1,25 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Signatures;
 
 /**
  * Who changes an artifact. What is stored belongs to the owner and counts against the owner's quotas.
  *
- * @param signer the owner, or one of its writers
+ * @param member the caller
+ * @param signerName the owner's name, or a name on its list of writers
+ * @param signerKey the member's own key, or the writer key that it has proved
  */
-record Author(PeerInfo owner, PeerInfo signer) {
+record Author(PeerInfo owner, PeerInfo member, String signerName, String signerKey) {
+    static Author ofOwner(PeerInfo owner) {
+        return new Author(owner, owner, owner.name().text(), owner.key());
+    }
+
     boolean isWriter() {
-        return !signer.name().equals(owner.name());
+        return !member.name().equals(owner.name());
+    }
+
+    boolean hasSigned(byte[] payload, String signature) {
+        return Signatures.isValid(signerKey, payload, signature);
     }
 }

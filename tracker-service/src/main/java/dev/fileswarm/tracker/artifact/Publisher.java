@@ -30,7 +30,7 @@ class Publisher {
     Result publish(Author author, ArtifactId id, PublishRequest request) {
         PeerInfo owner = author.owner();
         VersionDocument version = request.toDocument(id, Membership.of(owner).text());
-        rules.countRequest(author.signer());
+        rules.countRequest(author.member());
         rules.requireSigned(author, id, version);
 
         // The artifact is read before the version, so that a concurrent repeat is never taken for a conflict.

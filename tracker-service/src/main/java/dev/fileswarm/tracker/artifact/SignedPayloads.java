@@ -1,11 +1,12 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.tracker.peer.PeerInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The signed bytes of a version, a tag move and a list of writers, as docs/internals/artifacts.md specifies them. */
+/** The signed bytes of records and of the proof of a writer key, as docs/internals/artifacts.md specifies them. */
 final class SignedPayloads {
     private SignedPayloads() {}
 
@@ -39,6 +40,11 @@ final class SignedPayloads {
     static byte[] ofWriters(String cluster, ArtifactId id, WritersDocument list) {
         String writers = list.writers().stream().map(SignedPayloads::fields).collect(Collectors.joining());
         return payload("fileswarm-writers/1", cluster, id, field("counter", list.counter()), writers);
+    }
+
+    static byte[] ofWriterKey(String cluster, PeerInfo member) {
+        String payload = "fileswarm-writer-key/1\n" + field("cluster", cluster) + field("member-key", member.key());
+        return payload.getBytes(StandardCharsets.UTF_8);
     }
 
     private static byte[] payload(String domain, String cluster, ArtifactId id, String... fields) {

@@ -18,7 +18,7 @@ class Tags {
 
     /** Applies a move, and returns the version that the tag now points to. Repeating the tag's last move changes nothing. */
     VersionDocument move(Author author, ArtifactId id, TagMove move) {
-        rules.countRequest(author.signer());
+        rules.countRequest(author.member());
         while (true) {
             ArtifactDocument artifact = artifacts.get(id);
             if (!artifact.belongsTo(author.owner())) throw NotFound.artifact(id);

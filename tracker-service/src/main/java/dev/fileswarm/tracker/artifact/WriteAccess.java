@@ -5,6 +5,7 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
 
@@ -12,10 +13,12 @@ import org.springframework.stereotype.Service;
 @Service
 public class WriteAccess {
     private final Writers writers;
+    private final WriterKeys writerKeys;
     private final Peers peers;
 
-    WriteAccess(Writers writers, Peers peers) {
+    WriteAccess(Writers writers, WriterKeys writerKeys, Peers peers) {
         this.writers = writers;
+        this.writerKeys = writerKeys;
         this.peers = peers;
     }
 
@@ -23,8 +26,13 @@ public class WriteAccess {
     public boolean mayWrite(Caller caller, ArtifactId id) {
         return caller.peer()
                 .flatMap(peers::find)
-                .flatMap(self -> author(self, id))
+                .filter(member -> mayWrite(member, id))
                 .isPresent();
+    }
+
+    /** Whether the member is the artifact's owner, is listed as a writer, or has proved a listed key. */
+    public boolean mayWrite(PeerInfo member, ArtifactId id) {
+        return author(member, id).isPresent();
     }
 
     Author requireAuthor(Caller caller, ArtifactId id) {
@@ -40,12 +48,22 @@ public class WriteAccess {
     }
 
     private Optional<Author> author(PeerInfo self, ArtifactId id) {
-        if (self.name().equals(id.owner())) return Optional.of(new Author(self, self));
+        if (self.name().equals(id.owner())) return Optional.of(Author.ofOwner(self));
         return peers.find(id.owner())
-                .filter(owner -> writers.find(owner, id).stream()
-                        .flatMap(list -> list.writers().stream())
-                        .anyMatch(writer -> writer.admits(self)))
-                .map(owner -> new Author(owner, self));
+                .flatMap(owner -> writers.find(owner, id)
+                        .flatMap(list -> entryOf(self, list.writers()))
+                        .map(writer -> new Author(owner, self, writer.name(), writer.key())));
+    }
+
+    private Optional<Writer> entryOf(PeerInfo member, List<Writer> list) {
+        return list.stream()
+                .filter(writer -> writer.admits(member))
+                .findFirst()
+                .or(() -> writerKeys
+                        .provedBy(member)
+                        .flatMap(key -> list.stream()
+                                .filter(writer -> writer.admitsKey(key))
+                                .findFirst()));
     }
 
     private static ProblemException notAllowed(PeerInfo self, String rule) {

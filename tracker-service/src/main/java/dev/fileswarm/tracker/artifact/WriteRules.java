@@ -38,25 +38,26 @@ class WriteRules {
     void requireSigned(Author author, ArtifactId id, VersionDocument version) {
         requireAttribution(author, version.attributes());
         byte[] payload = SignedPayloads.ofVersion(cluster.trackerId(), id, version);
-        if (!author.signer().hasSigned(payload, version.signature())) throw badSignature("version", author.signer());
+        if (!author.hasSigned(payload, version.signature())) throw badSignature("version", author.signerName());
         requireSigned(author, id, version.tag(), version.tree());
     }
 
     void requireSigned(Author author, ArtifactId id, TagMove move, String tree) {
         requireAttribution(author, move.attributes());
         byte[] payload = SignedPayloads.ofTagMove(cluster.trackerId(), id, move, tree);
-        if (!author.signer().hasSigned(payload, move.signature())) throw badSignature("tag", author.signer());
+        if (!author.hasSigned(payload, move.signature())) throw badSignature("tag", author.signerName());
     }
 
     void requireSigned(PeerInfo owner, ArtifactId id, WritersDocument list) {
         byte[] payload = SignedPayloads.ofWriters(cluster.trackerId(), id, list);
-        if (!owner.hasSigned(payload, list.signature())) throw badSignature("list of writers", owner);
+        if (!owner.hasSigned(payload, list.signature()))
+            throw badSignature("list of writers", owner.name().text());
     }
 
     /** Agents choose the key to verify a record with by this attribute, and would refuse a record that has it wrong. */
     private static void requireAttribution(Author author, Map<String, String> attributes) {
         String named = attributes.get(WRITER);
-        String signer = author.signer().name().text();
+        String signer = author.signerName();
         if (author.isWriter() ? signer.equalsIgnoreCase(named) : named == null) return;
         String rule = author.isWriter() ? "must be '" + signer + "'" : "must be left out by the owner";
         throw ProblemException.invalid("attributes." + WRITER, rule + ", in both a version and a tag move");
@@ -88,10 +89,10 @@ class WriteRules {
         if (value > max) throw ProblemException.invalid(field, "must be at most " + max);
     }
 
-    private static ProblemException badSignature(String signed, PeerInfo signer) {
+    private static ProblemException badSignature(String signed, String signer) {
         return new ProblemException(
                 ErrorCode.BAD_SIGNATURE,
-                "The " + signed + " is not signed by the key of '" + signer.name()
+                "The " + signed + " is not signed by the key of '" + signer
                         + "'. Check the key, and that the payload names this cluster.");
     }
 }

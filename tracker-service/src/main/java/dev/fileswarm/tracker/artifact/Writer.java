@@ -22,6 +22,10 @@ record Writer(
 
     /** The key counts too, so that whoever takes a writer's name next inherits nothing. */
     boolean admits(PeerInfo peer) {
-        return lastNumber == null && name.equalsIgnoreCase(peer.name().text()) && key.equals(peer.key());
+        return name.equalsIgnoreCase(peer.name().text()) && admitsKey(peer.key());
+    }
+
+    boolean admitsKey(String proved) {
+        return lastNumber == null && key.equals(proved);
     }
 }

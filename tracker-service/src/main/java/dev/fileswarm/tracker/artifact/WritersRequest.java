@@ -24,10 +24,13 @@ record WritersRequest(
     /** Removed writers included. */
     static final int MAX_WRITERS = 1_000;
 
+    static final String KEY = "[A-Za-z0-9_-]{43}";
+    static final String KEY_RULE = "must be 32 bytes in base64url without padding";
+
     record WriterRequest(
             @NotNull String name,
 
-            @NotNull @Pattern(regexp = "[A-Za-z0-9_-]{43}", message = "must be 32 bytes in base64url without padding")
+            @NotNull @Pattern(regexp = KEY, message = KEY_RULE)
             String key,
 
             @Min(0) @Max(PublishRequest.MAX_INTEGER) @Schema(description = Writer.LAST_NUMBER) @Nullable

@@ -157,6 +157,11 @@ final class Examples {
                                         "live",
                                         "liveVersion",
                                         2)))));
+            case "proveWriterKey" ->
+                List.of(new Body(
+                        "form",
+                        "Template (replace the signature)",
+                        Map.of("key", KEY, "signature", SIGNATURE_OF_NOBODY)));
             case "setWriters" ->
                 List.of(new Body(
                         "form",

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 /** Counts the online peers that hold several contents completely, such as the index and the body of a tree. */
@@ -25,8 +24,8 @@ public class CompleteCopies {
         this.peers = peers;
     }
 
-    /** Counts the complete copies of a non-empty list of contents, leaving out that of {@code except}. */
-    public int count(List<ContentId> contents, Sight reader, @Nullable PeerName except) {
+    /** Counts the complete copies of a non-empty list of contents, without those of some peers. */
+    public int count(List<ContentId> contents, Sight reader, Set<PeerName> except) {
         Set<String> members = completeHolders(contents.getFirst());
         for (ContentId content : contents.subList(1, contents.size())) {
             if (!members.isEmpty()) members.retainAll(completeHolders(content));
@@ -35,7 +34,7 @@ public class CompleteCopies {
         return (int)
                 peers.online(members.stream().map(Membership::nameIn).collect(Collectors.toSet())).values().stream()
                         .filter(peer -> peer.serves()
-                                && !peer.name().equals(except)
+                                && !except.contains(peer.name())
                                 && !reader.isHidden(peer)
                                 && members.contains(Membership.of(peer).text()))
                         .count();

@@ -140,6 +140,41 @@ class WritersTest {
         }
     }
 
+    @Test
+    void a_member_writes_with_a_proved_key_until_it_signs_out() {
+        TestPeer key = TestPeer.unregistered(tracker().api(), "deploy");
+        setWriters("model", 1, List.of(entry(key))).is(200);
+        publishWith(key, 1).isProblem(403, "not-allowed");
+
+        prove(TestWriters.proof(ci, key)).is(204);
+        assertThat(publishWith(key, 1).is(201).at("/attributes/writer")).isEqualTo("deploy");
+
+        ci.api().delete("/api/v1/sessions/current").is(204);
+        ci.signIn(0, 0).is(201);
+        publishWith(key, 2).isProblem(403, "not-allowed");
+    }
+
+    @Test
+    void a_proof_serves_only_its_member_and_only_while_the_key_is_listed() {
+        TestPeer key = TestPeer.unregistered(tracker().api(), "deploy");
+        setWriters("model", 1, List.of(entry(key))).is(200);
+        prove(TestWriters.proof(ann, key)).isProblem(403, "bad-signature");
+        prove(TestWriters.proof(ci, key)).is(204);
+
+        setWriters("model", 2, List.of(body("name", key.name(), "key", key.key(), "lastNumber", 0, "lastCounter", 0)))
+                .is(200);
+
+        publishWith(key, 1).isProblem(403, "not-allowed");
+    }
+
+    private Api.Answer prove(Map<String, Object> proof) {
+        return ci.api().send("PUT", "/api/v1/sessions/current/writer-key", proof);
+    }
+
+    private Api.Answer publishWith(TestPeer key, long number) {
+        return ci.api().post(model + "/versions", version(number).by(key).request());
+    }
+
     private void register(TestTracker at) {
         ann = TestPeer.registered(at.api(), TestPeer.freshName("ann"));
         ci = TestPeer.registered(at.api(), TestPeer.freshName("CI"));
