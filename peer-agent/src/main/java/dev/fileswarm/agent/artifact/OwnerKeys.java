@@ -7,7 +7,7 @@ import dev.fileswarm.agent.transfer.KnownPeers;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The keys of artifact owners, pinned on first use in the same file as the keys of transfer peers. Thread-safe. */
+/** The keys of artifact owners, pinned on first use. Thread-safe. */
 final class OwnerKeys {
     private final KnownPeers knownPeers;
     private final String trackerId;
@@ -37,6 +37,6 @@ final class OwnerKeys {
                 AgentException.Kind.INTEGRITY,
                 "key-changed",
                 owner + " has a different key than the one that this machine has pinned",
-                "someone else may have taken the name; compare the keys with \"fileswarm fingerprint " + owner + "\"");
+                KnownPeers.howToAccept(owner));
     }
 }

@@ -15,6 +15,7 @@ import dev.fileswarm.agent.offer.Sharing;
 import dev.fileswarm.agent.offer.Standing;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.BanList;
+import dev.fileswarm.agent.people.ChatPins;
 import dev.fileswarm.agent.people.People;
 import dev.fileswarm.agent.people.TrackerLookups;
 import dev.fileswarm.agent.serve.SharedFiles;
@@ -122,7 +123,8 @@ public final class Agent implements AgentService, AutoCloseable {
             KnownCluster cluster = KnownCluster.find(tracker, settings.clusterFile());
             this.trackerId = cluster.trackerId();
             Catalogue catalogue = opened.add(Catalogue.open(settings.storeFolder()));
-            this.people = opened.add(new People(settings.name(), settings.home(), tracker, catalogue, told));
+            ChatPins pins = new ChatPins(knownPeers, trackerId, told);
+            this.people = opened.add(new People(settings.name(), settings.home(), tracker, catalogue, pins, told));
             this.bans = new BanList(catalogue, tracker);
             ContentNames names = new ContentNames(this::sharedAs);
             Sharing sharing = new Sharing(told, names);
@@ -421,7 +423,6 @@ public final class Agent implements AgentService, AutoCloseable {
         return new PeerPool(
                 new Membership(
                         cluster.trackerId(), settings.name(), identity.key(), cluster.key(), standing::credential),
-                knownPeers,
                 name -> people.blockList().isBlocked(name) || bans.isBanned(name),
                 content -> library.find(content).orElse(null),
                 transport,

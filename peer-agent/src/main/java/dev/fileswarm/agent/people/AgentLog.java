@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.people;
 
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeLines;
@@ -114,10 +113,5 @@ public final class AgentLog implements PoolListener {
             case READ_FAILED -> "the file cannot be read";
         };
         tellInPassing(new Notice.ServeRefused(peer.value(), names.apply(content), content.toString(), why));
-    }
-
-    @Override
-    public void keyChanged(PeerName peer, PeerKey pinned, PeerKey seen) {
-        tell(new Notice.KeyChanged(peer.value(), pinned.toString(), seen.toString()));
     }
 }

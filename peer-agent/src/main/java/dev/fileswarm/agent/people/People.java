@@ -57,7 +57,7 @@ public final class People implements PeopleService, AutoCloseable {
     private volatile FeedListener otherListener = _ -> {};
 
     /** @param home where it finds and leaves the table of who offers what */
-    public People(PeerName self, Path home, TrackerClient client, Catalogue catalogue, AgentLog told) {
+    public People(PeerName self, Path home, TrackerClient client, Catalogue catalogue, ChatPins pins, AgentLog told) {
         Clock clock = Clock.system();
         this.self = self;
         this.client = client;
@@ -69,7 +69,7 @@ public final class People implements PeopleService, AutoCloseable {
         TableFile file = new TableFile(home.resolve(TableFile.FILE_NAME));
         this.liveTable = new LiveTable(self);
         this.table = new TableKeeper(client, liveTable, file, told::tell, clock);
-        this.talks = new PrivateTalks(self, tracker, liveTable, blocks, told);
+        this.talks = new PrivateTalks(self, tracker, liveTable, blocks, pins, told);
         this.inbox = new InboxKeeper(tracker, catalogue, notices, told, blocks);
         this.events = new TrackerEvents(table, inbox, blocks, told);
     }

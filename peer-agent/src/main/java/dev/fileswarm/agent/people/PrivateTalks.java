@@ -35,18 +35,20 @@ final class PrivateTalks implements PoolListener, ChatListener {
     private final PeopleClient tracker;
     private final LiveTable table;
     private final BlockList blocks;
+    private final ChatPins pins;
     private final AgentLog told;
     private final PrivateLinks links;
     private final Set<PeerName> asking = ConcurrentHashMap.newKeySet();
     private volatile PeerPool pool;
 
-    PrivateTalks(PeerName self, PeopleClient tracker, LiveTable table, BlockList blocks, AgentLog told) {
+    PrivateTalks(PeerName self, PeopleClient tracker, LiveTable table, BlockList blocks, ChatPins pins, AgentLog told) {
         this.self = self;
         this.tracker = tracker;
         this.table = table;
         this.blocks = blocks;
+        this.pins = pins;
         this.told = told;
-        this.links = new PrivateLinks((peer, said) -> pool.sayPrivately(peer, said), this, Clock.system());
+        this.links = new PrivateLinks(this::send, this, Clock.system());
     }
 
     /** Gives it the links; nothing is said before. */
@@ -74,8 +76,9 @@ final class PrivateTalks implements PoolListener, ChatListener {
                     "fileswarm unblock " + peer);
         }
         if (links.isOpen(peer)) throw problem(peer, ChatException.Reason.ALREADY_OPEN, "it is already open");
-        PeerName linked = link(peer);
-        talk(linked, () -> links.open(linked));
+        RemotePeer linked = link(peer);
+        pins.require(linked);
+        talk(linked.name(), () -> links.open(linked.name()));
     }
 
     void say(PeerName peer, String text) throws AgentException, InterruptedException {
@@ -93,7 +96,22 @@ final class PrivateTalks implements PoolListener, ChatListener {
 
     @Override
     public void toldPrivately(RemotePeer peer, PrivateText said) {
-        links.received(peer.name(), said);
+        try {
+            pins.require(peer);
+            links.received(peer.name(), said);
+        } catch (AgentException untrusted) {
+            asking.remove(peer.name());
+            // Two agents that refuse each other must not exchange refusals for ever.
+            if (said.kind() == PrivateText.Kind.CLOSE) return;
+            String why = "your key is not accepted; ask " + self + " to run: fileswarm fingerprint " + peer.name()
+                    + " --accept FINGERPRINT";
+            pool.sayPrivately(peer.name(), peer.key(), PrivateText.close(why));
+        }
+    }
+
+    /** A link with another key can replace the one on which a conversation began, so every frame names its key. */
+    private boolean send(PeerName peer, PrivateText said) {
+        return pins.pinned(peer).map(key -> pool.sayPrivately(peer, key, said)).orElse(false);
     }
 
     @Override
@@ -132,10 +150,11 @@ final class PrivateTalks implements PoolListener, ChatListener {
         told.tell(new Notice.PrivateBroke(peer.value(), why));
     }
 
-    /** @return the name as it is registered */
-    private PeerName link(PeerName peer) throws AgentException, InterruptedException {
+    private RemotePeer link(PeerName peer) throws AgentException, InterruptedException {
         Optional<PeerInfo> found = whereabouts(peer);
-        if (found.isEmpty()) return peer; // linked already
+        if (found.isEmpty())
+            return pool.find(peer)
+                    .orElseThrow(() -> problem(peer, ChatException.Reason.BROKE, "not connected to " + peer));
         List<PeerAddress> addresses = found.get().addresses().stream()
                 .map(PeerEndpoint::dialable)
                 .flatMap(Optional::stream)
@@ -148,7 +167,7 @@ final class PrivateTalks implements PoolListener, ChatListener {
                     "send it through the tracker: fileswarm message " + peer + " TEXT");
         }
         try {
-            return pool.connect(peer, found.get().key(), addresses).name();
+            return pool.connect(peer, found.get().key(), addresses);
         } catch (PeerUnavailableException e) {
             throw unreachable(peer, e);
         }

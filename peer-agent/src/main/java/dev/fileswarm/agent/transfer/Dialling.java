@@ -41,8 +41,10 @@ final class Dialling {
 
     PeerConnection connect(PeerName name, PeerKey key, List<PeerAddress> addresses)
             throws PeerUnavailableException, InterruptedException {
-        Optional<PeerConnection> linked = table.find(name);
-        if (linked.isPresent()) return requireKey(linked.get(), key);
+        // A link with another key belongs to the name's previous holder, and the new link replaces it.
+        Optional<PeerConnection> linked =
+                table.find(name).filter(link -> key == null || link.key().equals(key));
+        if (linked.isPresent()) return linked.get();
 
         CompletableFuture<PeerConnection> own = new CompletableFuture<>();
         CompletableFuture<PeerConnection> others = running.putIfAbsent(name, own);
@@ -57,7 +59,7 @@ final class Dialling {
         try {
             PeerConnection connection = dial(name, key, addresses, own);
             own.complete(connection);
-            return connection;
+            return requireKey(connection, key);
         } catch (InterruptedException e) {
             own.cancel(false);
             throw e;

@@ -7,32 +7,19 @@ import dev.fileswarm.agent.session.HelloCheck.Rejection;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.Hello;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** The checks of docs/internals/wire-protocol.md, "The link", 4: credential, key, pins, blocks, in this order. */
+/** The checks of docs/internals/wire-protocol.md, "The link", 4: credential, key, blocks, in this order. */
 final class HelloJudge {
-    private static final Logger log = LoggerFactory.getLogger(HelloJudge.class);
 
     private final Membership membership;
-    private final KnownPeers knownPeers;
     private final Predicate<PeerName> isBlocked;
-    private final PoolListener listener;
     private final Clock clock;
 
-    HelloJudge(
-            Membership membership,
-            KnownPeers knownPeers,
-            Predicate<PeerName> isBlocked,
-            PoolListener listener,
-            Clock clock) {
+    HelloJudge(Membership membership, Predicate<PeerName> isBlocked, Clock clock) {
         this.membership = membership;
-        this.knownPeers = knownPeers;
         this.isBlocked = isBlocked;
-        this.listener = listener;
         this.clock = clock;
     }
 
@@ -43,7 +30,6 @@ final class HelloJudge {
     Optional<Rejection> check(Hello hello, PeerKey seen, PeerName expected) {
         return checkCredential(hello, seen)
                 .or(() -> checkExpected(hello, expected))
-                .or(() -> checkPin(hello.name(), seen))
                 .or(() -> checkBlock(hello.name()));
     }
 
@@ -76,26 +62,6 @@ final class HelloJudge {
         return expected == null || expected.equals(hello.name())
                 ? Optional.empty()
                 : credential("dialled " + expected + ", answered " + hello.name());
-    }
-
-    private Optional<Rejection> checkPin(PeerName name, PeerKey seen) {
-        try {
-            PeerKey pinned = knownPeers.pin(membership.trackerId(), name, seen);
-            if (pinned.equals(seen)) return Optional.empty();
-            log.warn(
-                    "THE KEY OF {} HAS CHANGED: pinned is {}, seen was {}. Either {} has a new key, or somebody else pretends"
-                            + " to be {}. Nothing is exchanged. Ask them, compare fingerprints, and only then forget the old key.",
-                    name,
-                    pinned,
-                    seen,
-                    name,
-                    name);
-            listener.keyChanged(name, pinned, seen);
-            return Optional.of(new Rejection(CloseReason.KEY_CHANGED, name + " is known here by another key"));
-        } catch (IOException e) {
-            log.error("Cannot use the file of known keys: {}", e.getMessage());
-            return credential("cannot compare the key here now");
-        }
     }
 
     private Optional<Rejection> checkBlock(PeerName name) {

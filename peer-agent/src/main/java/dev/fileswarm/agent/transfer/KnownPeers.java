@@ -11,15 +11,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The keys under which names were first seen, as a text file: a line each, {@code TRACKER NAME KEY}; {@code #} begins a
- * comment. People may read it and take lines out. Thread-safe; other processes may use the same file.
+ * The pinned keys of signers and of partners in private chat. Data links use no pins. The file has a line for each name,
+ * {@code TRACKER NAME KEY}, and {@code #} begins a comment. Thread-safe; other processes may use the same file.
  */
 public final class KnownPeers {
     /** What is of interest is ASCII; what else stands there stays as it is. */
@@ -61,15 +59,34 @@ public final class KnownPeers {
         }
     }
 
-    /** Takes a pin out, so that the next key seen is pinned. @return whether there was one */
-    public synchronized boolean forget(String trackerId, PeerName name) throws IOException {
-        List<String> lines = lines();
-        List<String> kept = new ArrayList<>(lines);
-        if (!kept.removeIf(line -> isFor(line.strip().split("\\s+"), trackerId, name))) return false;
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.write(fresh, kept, ANY_BYTES);
-        Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        return true;
+    /**
+     * Pins the name to this key in place of any other. The key is overwritten in place, so that the name is never unpinned, and
+     * a pin that another process appends meanwhile is kept.
+     */
+    public synchronized void accept(String trackerId, PeerName name, PeerKey key) throws IOException {
+        if (pin(trackerId, name, key).equals(key)) return;
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            long offset = 0;
+            for (String line : Files.readString(file, ANY_BYTES).split("[\r\n]")) {
+                String[] words = line.strip().split("\\s+");
+                if (isFor(words, trackerId, name)) {
+                    ByteBuffer bytes = ANY_BYTES.encode(key.toString());
+                    channel.position(offset + line.lastIndexOf(words[2]));
+                    while (bytes.hasRemaining()) channel.write(bytes);
+                    break;
+                }
+                offset += line.length() + 1;
+            }
+            channel.force(true);
+        } catch (IOException e) {
+            throw UnusableFileException.naming(file, e);
+        }
+    }
+
+    /** What to try when a name has another key than the pinned one. */
+    public static String howToAccept(PeerName name) {
+        return "ask " + name + " for the fingerprint over another channel, then accept it: fileswarm fingerprint "
+                + name + " --accept FINGERPRINT";
     }
 
     private List<String> lines() throws IOException {

@@ -80,7 +80,7 @@ final class LinkTable {
     private boolean isOlderKept(PeerConnection older, PeerConnection fresh) {
         boolean sameDialler = older.isDialled() == fresh.isDialled();
         boolean atOnce = fresh.openedNanos() - older.openedNanos() < AT_ONCE.toNanos();
-        if (sameDialler || !atOnce) return false;
+        if (sameDialler || !atOnce || !older.key().equals(fresh.key())) return false;
         boolean ownComesFirst = ownName.compareTo(fresh.name()) < 0;
         return older.isDialled() == ownComesFirst;
     }

@@ -68,7 +68,6 @@ public final class PeerPool implements AutoCloseable {
      */
     public PeerPool(
             Membership membership,
-            KnownPeers knownPeers,
             Predicate<PeerName> isBlocked,
             Function<ContentId, ContentSource> sources,
             Dialer dialer,
@@ -78,7 +77,7 @@ public final class PeerPool implements AutoCloseable {
             Clock clock,
             Timers timers) {
         this.membership = membership;
-        this.judge = new HelloJudge(membership, knownPeers, isBlocked, listener, clock);
+        this.judge = new HelloJudge(membership, isBlocked, clock);
         this.isBlocked = isBlocked;
         this.lanes = lanes;
         this.listener = listener;
@@ -136,9 +135,10 @@ public final class PeerPool implements AutoCloseable {
         return table.find(name).map(RemotePeer.class::cast);
     }
 
-    /** Sends what is said privately. @return whether there is a link to that peer */
-    public boolean sayPrivately(PeerName name, PrivateText said) {
-        Optional<PeerConnection> link = table.find(name);
+    /** Sends what is said privately. @return whether there is a link to that peer with that key */
+    public boolean sayPrivately(PeerName name, PeerKey key, PrivateText said) {
+        Optional<PeerConnection> link =
+                table.find(name).filter(connection -> connection.key().equals(key));
         link.ifPresent(connection -> connection.sayPrivately(said));
         return link.isPresent();
     }

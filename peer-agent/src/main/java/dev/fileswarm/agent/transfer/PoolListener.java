@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.transfer;
 
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.PrivateText;
@@ -33,7 +32,4 @@ public interface PoolListener {
 
     /** A linked peer said something privately. Called by the link's reader; nothing more is read from it meanwhile. */
     default void toldPrivately(RemotePeer peer, PrivateText said) {}
-
-    /** Somebody came under a known name with another key than the pinned one, and was refused. */
-    default void keyChanged(PeerName peer, PeerKey pinned, PeerKey seen) {}
 }

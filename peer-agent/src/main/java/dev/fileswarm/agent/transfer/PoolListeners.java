@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.transfer;
 
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.PrivateText;
@@ -55,10 +54,5 @@ public final class PoolListeners implements PoolListener {
     @Override
     public void toldPrivately(RemotePeer peer, PrivateText said) {
         all.forEach(listener -> listener.toldPrivately(peer, said));
-    }
-
-    @Override
-    public void keyChanged(PeerName peer, PeerKey pinned, PeerKey seen) {
-        all.forEach(listener -> listener.keyChanged(peer, pinned, seen));
     }
 }

@@ -322,15 +322,16 @@ class ArtifactsTest {
     }
 
     @Test
-    void aNewKeyUnderTheOwnersNameIsRejectedUntilThePinIsRemoved() throws Exception {
+    void aNewKeyUnderTheOwnersNameIsRejectedUntilItIsAccepted() throws Exception {
         publish(anna, 1);
         resolve("anna/model");
         tracker.forgetPeers();
         tracker.artifacts.restore("anna", "model", 0);
-        publish(agents.agent("anna", TestSigner.fresh(), "successor"), 2);
+        TestSigner successor = TestSigner.fresh();
+        publish(agents.agent("anna", successor, "successor"), 2);
 
         assertFails(Kind.INTEGRITY, "key-changed", () -> resolve("anna/model"));
-        agents.knownPeers("ben").forget(FakeTracker.TRACKER_ID, new PeerName("anna"));
+        agents.knownPeers("ben").accept(FakeTracker.TRACKER_ID, new PeerName("anna"), successor.key());
         assertThat(resolve("anna/model").version().tree()).isEqualTo(tree(2));
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.FetchOptions;
@@ -11,6 +12,8 @@ import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.agent.transfer.KnownPeers;
+import dev.fileswarm.agent.transport.PeerIdentity;
 import dev.fileswarm.agent.tree.TestTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +53,30 @@ class PrivateTalksTest {
         anna.close();
         bob.close();
         tracker.close();
+    }
+
+    @Test
+    void a_changed_key_is_refused_in_both_directions_until_it_is_accepted() throws Exception {
+        KnownPeers pins = new KnownPeers(folder.resolve("anna/known-peers"));
+        PeerName name = new PeerName("bob");
+        pins.pin(FakeTracker.TRACKER_ID, name, PeerIdentity.generate().key());
+
+        refused(
+                "peer-untrusted",
+                AgentException.Kind.INTEGRITY,
+                () -> anna.people().startPrivate("bob"));
+        assertThatThrownBy(() -> bob.people().startPrivate("anna"))
+                .hasMessageContaining("ask anna to run: fileswarm fingerprint bob --accept");
+        assertThat(anna.await(Notice.KeyChanged.class).peer()).isEqualTo("bob");
+        assertThat(anna.people().privateTalks()).isEmpty();
+
+        pins.accept(
+                FakeTracker.TRACKER_ID,
+                name,
+                PeerIdentity.loadOrCreate(folder.resolve("bob/key")).key());
+        bob.people().startPrivate("anna");
+        bob.people().sayPrivate("anna", "reinstalled");
+        assertThat(anna.unread()).contains(new Notice.PrivateText("bob", "reinstalled"));
     }
 
     @Test

@@ -137,13 +137,6 @@ class HostilePeerTest {
     }
 
     @Test
-    void aChangedKeyIsRefusedLoudlyEvenWithAGoodCredential() throws Exception {
-        assertThat(greeted("alice", cluster.credential("alice", mallory.key())))
-                .isEqualTo("KEY_CHANGED: alice is known here by another key");
-        assertThat(bob.events.lines).contains("key of alice changed");
-    }
-
-    @Test
     void whoeverAnswersForAnotherIsNotTalkedTo() {
         assertThatThrownBy(() -> alice.pool.connect(
                         new PeerName("carol"), PeerIdentity.generate().key(), List.of(bob.address())))

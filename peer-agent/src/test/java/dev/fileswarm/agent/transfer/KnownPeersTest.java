@@ -55,11 +55,14 @@ class KnownPeersTest {
     }
 
     @Test
-    void aForgottenKeyGivesWayToTheNext() throws IOException {
-        known.pin("t", alice, first);
-        assertThat(known.forget("t", alice)).isTrue();
-        assertThat(known.forget("t", alice)).isFalse();
-        assertThat(known.pin("t", alice, second)).isEqualTo(second);
+    void acceptingAKeyChangesNothingElse() throws IOException {
+        String text = "# café\r\nu alice " + first + "\r\n\n  t alice  %s \nt bob " + first;
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text.formatted(first));
+
+        known.accept("t", alice, second);
+
+        assertThat(Files.readString(file)).isEqualTo(text.formatted(second));
     }
 
     @Test

@@ -44,7 +44,6 @@ class LeftNetworkTest {
                 identity, TcpSettings.standard(), timers, new Traffic(Clock.system()), address -> look());
         pool = new PeerPool(
                 cluster.membership("alice", identity),
-                new KnownPeers(folder.resolve("known-peers")),
                 name -> false,
                 content -> null,
                 transport,

@@ -161,7 +161,6 @@ final class LinkThroughput {
             Timers timers) {
         return new PeerPool(
                 new Membership(TRACKER_ID, new PeerName(name), identity.key(), clusterKey, () -> credential),
-                new KnownPeers(folder.resolve("known-by-" + name)),
                 _ -> false,
                 _ -> source,
                 new TcpTransport(identity, TcpSettings.standard(), timers, new Traffic(Clock.system())),

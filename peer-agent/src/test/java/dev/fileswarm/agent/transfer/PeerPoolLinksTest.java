@@ -15,6 +15,7 @@ import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.Hello;
 import dev.fileswarm.agent.wire.Ping;
 import dev.fileswarm.agent.wire.Pong;
+import dev.fileswarm.agent.wire.PrivateText;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -41,6 +42,19 @@ class PeerPoolLinksTest {
     Path folder;
 
     private final TestCluster cluster = new TestCluster("cluster-1");
+
+    @Test
+    void aReusedNameReplacesTheLinkOfItsPreviousHolder() throws Exception {
+        try (TestPeer alice = new TestPeer(cluster, "alice", folder);
+                TestPeer bob = new TestPeer(cluster, "bob", folder);
+                TestPeer reinstalled = new TestPeer(cluster, "bob", folder)) {
+            RemotePeer old = alice.connect(bob);
+
+            assertThat(alice.connect(reinstalled).key()).isEqualTo(reinstalled.identity.key());
+            assertThat(alice.pool.sayPrivately(old.name(), old.key(), PrivateText.close("for the old key")))
+                    .isFalse();
+        }
+    }
 
     @Test
     void peersThatDialEachOtherAtOnceKeepOneLinkAndTheSame() throws Exception {

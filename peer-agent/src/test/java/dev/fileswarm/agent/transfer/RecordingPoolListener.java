@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.transfer;
 
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.wire.CloseReason;
 import java.time.Duration;
@@ -37,10 +36,5 @@ final class RecordingPoolListener implements PoolListener {
     public void uploadFinished(PeerName peer, ContentId content, Carried carried, Duration took, String why) {
         uploaded.add(carried);
         lines.add("upload to " + peer + " ends after " + carried.bytes() + ": " + why);
-    }
-
-    @Override
-    public void keyChanged(PeerName peer, PeerKey pinned, PeerKey seen) {
-        lines.add("key of " + peer + " changed");
     }
 }

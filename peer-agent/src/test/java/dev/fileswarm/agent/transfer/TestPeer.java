@@ -29,7 +29,6 @@ final class TestPeer implements AutoCloseable {
     final Set<PeerName> blocked = ConcurrentHashMap.newKeySet();
     final Map<ContentId, ContentSource> sources = new ConcurrentHashMap<>();
     final RecordingPoolListener events = new RecordingPoolListener();
-    final KnownPeers knownPeers;
     final PeerPool pool;
     final DatagramTransport lanes;
     final Traffic traffic = new Traffic(Clock.system());
@@ -99,14 +98,12 @@ final class TestPeer implements AutoCloseable {
             throws IOException {
         this.name = membership.name().value();
         this.identity = identity;
-        this.knownPeers = new KnownPeers(folder.resolve(name).resolve("known-peers"));
         this.timers = Timers.start("test-timers-" + name);
         TcpTransport transport = new TcpTransport(identity, tcpSettings, timers, traffic);
         this.lanes =
                 DatagramTransport.open(InetAddress.getLoopbackAddress(), 0, 0, laneSettings, Clock.system(), traffic);
         this.pool = new PeerPool(
                 membership,
-                knownPeers,
                 blocked::contains,
                 sources::get,
                 transport,

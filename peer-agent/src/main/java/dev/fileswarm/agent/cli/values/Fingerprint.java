@@ -1,9 +1,12 @@
 package dev.fileswarm.agent.cli.values;
 
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.model.PeerKey;
+import dev.fileswarm.agent.text.Printable;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Locale;
 
 /** A key in a form that two people can compare: 128 bits of its SHA-256, in eight groups of four hex digits. */
 public final class Fingerprint {
@@ -15,10 +18,21 @@ public final class Fingerprint {
     public static String of(PeerKey key) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.toBytes());
-            String digits = HexFormat.of().formatHex(hash, 0, BYTES);
-            return String.join(" ", digits.split("(?<=\\G.{" + GROUP_DIGITS + "})"));
+            return grouped(HexFormat.of().formatHex(hash, 0, BYTES));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }
+    }
+
+    /** Normalizes a fingerprint that a user has typed. Case, spaces and colons do not matter. */
+    public static String parse(String text) {
+        String digits = text.replaceAll("[\\s:]", "").toLowerCase(Locale.ROOT);
+        if (digits.length() == 2 * BYTES && digits.chars().allMatch(HexFormat::isHexDigit)) return grouped(digits);
+        throw CommandFailure.usage(
+                "invalid fingerprint \"" + Printable.excerpt(text) + "\"", "give all eight groups of four hex digits");
+    }
+
+    private static String grouped(String digits) {
+        return String.join(" ", digits.split("(?<=\\G.{" + GROUP_DIGITS + "})"));
     }
 }

@@ -37,11 +37,8 @@ class HostileDownloadTest {
     private static final Set<Misdeed> BLAMED = EnumSet.of(Misdeed.SENDS_A_FALSE_MANIFEST, Misdeed.SENDS_BAD_BLOCKS);
 
     /** A link to these cannot be made, which a person is told. */
-    private static final Set<Misdeed> NOTED = EnumSet.of(
-            Misdeed.SPEAKS_AN_OLD_VERSION,
-            Misdeed.HAS_ANOTHER_KEY,
-            Misdeed.HAS_A_STALE_CREDENTIAL,
-            Misdeed.PRESENTS_ANOTHERS_NAME);
+    private static final Set<Misdeed> NOTED =
+            EnumSet.of(Misdeed.SPEAKS_AN_OLD_VERSION, Misdeed.HAS_A_STALE_CREDENTIAL, Misdeed.PRESENTS_ANOTHERS_NAME);
 
     private final TestContent content = TestContent.standard(3 * MIB + 7);
     private final Map<Misdeed, CompletableFuture<Outcome>> outcomes = new EnumMap<>(Misdeed.class);
@@ -79,9 +76,6 @@ class HostileDownloadTest {
         if (misdeed == Misdeed.SPEAKS_AN_OLD_VERSION) {
             assertThat(outcome.notes).anyMatch(note -> note.contains("version 1") && note.contains("version 0"));
         }
-        if (misdeed == Misdeed.HAS_ANOTHER_KEY) {
-            assertThat(outcome.notes).anyMatch(note -> note.contains("mallory is known here by another key"));
-        }
         if (misdeed == Misdeed.HAS_A_STALE_CREDENTIAL) {
             assertThat(outcome.notes).anyMatch(note -> note.contains("the credential has expired"));
         }
@@ -114,7 +108,6 @@ class HostileDownloadTest {
                 LoopbackPeer honest = new LoopbackPeer("honest", folder).share(served);
                 HostilePeer mallory = new HostilePeer(misdeed, content);
                 PartFile part = PartFile.open(folder, "got", content.id())) {
-            mallory.pinAnotherKey(folder.resolve("taker-known-peers"));
             // Who is to be blamed is alone until then: from the honest one everything may come before the misdeed does.
             List<Source> mallorys = List.of(mallory.source());
             List<Source> both = List.of(mallory.source(), honest.source());

@@ -96,7 +96,6 @@ final class HostileFigures {
                 LoopbackPeer honest = new LoopbackPeer("honest", own).share(served);
                 HostilePeer mallory = misdeed == null ? null : new HostilePeer(misdeed, content);
                 PartFile part = PartFile.open(own, "got", content.id())) {
-            if (mallory != null) mallory.pinAnotherKey(own.resolve("taker-known-peers"));
             List<Source> sources =
                     mallory == null ? List.of(honest.source()) : List.of(mallory.source(), honest.source());
             long startNanos = System.nanoTime();

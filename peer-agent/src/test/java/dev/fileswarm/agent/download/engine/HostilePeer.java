@@ -5,7 +5,6 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.PeerAddress;
 import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.transfer.KnownPeers;
 import dev.fileswarm.agent.transport.PeerIdentity;
 import dev.fileswarm.agent.transport.tcp.RawTls;
 import dev.fileswarm.agent.wire.Blocks;
@@ -29,7 +28,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,8 +58,7 @@ final class HostilePeer implements AutoCloseable {
         HANGS_UP_AGAIN_AND_AGAIN,
         SPEAKS_AN_OLD_VERSION,
         PRESENTS_ANOTHERS_NAME,
-        HAS_A_STALE_CREDENTIAL,
-        HAS_ANOTHER_KEY
+        HAS_A_STALE_CREDENTIAL
     }
 
     private static final int FLOOD_FRAMES = 20_000;
@@ -149,13 +146,6 @@ final class HostilePeer implements AutoCloseable {
                 default -> {}
             }
         }
-    }
-
-    /** Makes it one that has another key than whoever keeps these pins has seen, where that is its misdeed. */
-    void pinAnotherKey(Path knownPeers) throws IOException {
-        if (misdeed != Misdeed.HAS_ANOTHER_KEY) return;
-        new KnownPeers(knownPeers)
-                .pin(LoopbackPeer.TRACKER_ID, name, PeerIdentity.generate().key());
     }
 
     /** @return whether it goes on */

@@ -7,7 +7,6 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.time.Timers;
 import dev.fileswarm.agent.transfer.ContentSource;
-import dev.fileswarm.agent.transfer.KnownPeers;
 import dev.fileswarm.agent.transfer.Membership;
 import dev.fileswarm.agent.transfer.PeerPool;
 import dev.fileswarm.agent.transfer.PoolListener;
@@ -67,7 +66,6 @@ final class LoopbackPeer implements AutoCloseable {
                 InetAddress.getLoopbackAddress(), 0, 0, DatagramSettings.standard(), Clock.system(), traffic);
         this.pool = new PeerPool(
                 membership,
-                new KnownPeers(folder.resolve(name + "-known-peers")),
                 blocked::contains,
                 sources::get,
                 transport,

@@ -13,9 +13,11 @@ import dev.fileswarm.agent.transport.PeerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
@@ -23,29 +25,57 @@ import picocli.CommandLine.Parameters;
         description = "Show the fingerprint of your key or a peer's",
         footer = {
             "",
-            "Compare fingerprints over another channel to verify a peer. The first key seen for a name is pinned; if the",
-            "tracker later reports a different one, the command exits with status 6.",
+            "Compare fingerprints over another channel. The first key seen for an artifact's owner or a chat partner is pinned;",
+            "if the tracker later reports a different one, the status is 6 until you accept it.",
             "",
             "Examples:",
             "  fileswarm fingerprint        your own",
-            "  fileswarm fingerprint bob    the one that bob should have"
+            "  fileswarm fingerprint bob    the one that bob should have",
+            "  fileswarm fingerprint bob --accept 3f2a 91c0 77de 0b14 a5e8 6c39 d201 48bf"
         })
 public final class FingerprintCommand extends Command {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The peer. Default: you.")
     String name;
 
+    @Option(
+            names = "--accept",
+            arity = "1..8",
+            paramLabel = "FINGERPRINT",
+            hideParamSyntax = true,
+            description = "Pin NAME's current key, if it has this fingerprint.")
+    List<String> accepted;
+
     @Override
     protected ExitStatus run() throws IOException {
+        if (name == null && accepted != null)
+            throw CommandFailure.usage(
+                    "--accept needs a name before it", "fileswarm fingerprint NAME --accept FINGERPRINT");
         if (name == null) return showOwn();
         PeerInfo peer = member().read(tracker -> tracker.peer(Names.parse(name)));
         if (peer.key() == null) {
             throw CommandFailure.notFound(
                     "no-key", peer.name() + " has no key", "only peers with a key have a fingerprint");
         }
+        if (accepted != null) accept(peer, Fingerprint.parse(String.join(" ", accepted)));
         Optional<PeerKey> pinned = pinned(peer.name());
         if (pinned.isPresent() && !pinned.get().equals(peer.key())) throw changed(peer, pinned.get());
         show(peer.name().value(), peer.key(), pinned.isPresent());
         return ExitStatus.OK;
+    }
+
+    private void accept(PeerInfo peer, String fingerprint) throws IOException {
+        if (!fingerprint.equals(Fingerprint.of(peer.key()))) {
+            throw new CommandFailure(
+                    ExitStatus.INTEGRITY,
+                    "key-changed",
+                    "the tracker's key for " + peer.name() + " does not have the fingerprint " + fingerprint,
+                    "the fingerprint is mistyped, or another machine has taken the name",
+                    KnownPeers.howToAccept(peer.name()));
+        }
+        String trackerId =
+                home().trackerId().orElse(invocation().tracker().info().trackerId());
+        new KnownPeers(home().knownPeersFile()).accept(trackerId, peer.name(), peer.key());
+        output().note("accepted this key for " + peer.name() + "'s artifacts and private chat");
     }
 
     private ExitStatus showOwn() throws IOException {
@@ -81,8 +111,6 @@ public final class FingerprintCommand extends Command {
                 "the key of " + peer.name() + " has changed from " + Fingerprint.of(pinned) + " to "
                         + Fingerprint.of(peer.key()),
                 "the name has a new owner, or someone is impersonating this peer",
-                "compare fingerprints with " + peer.name()
-                        + " over another channel; if they match, delete the peer's line from "
-                        + home().knownPeersFile());
+                KnownPeers.howToAccept(peer.name()));
     }
 }

@@ -468,7 +468,7 @@ class MemberCommandsTest {
                 .contains("has changed")
                 .contains(Fingerprint.of(first))
                 .contains(Fingerprint.of(now))
-                .contains("known-peers");
+                .contains("fingerprint bob --accept FINGERPRINT");
     }
 
     @Test
