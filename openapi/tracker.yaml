@@ -7312,11 +7312,181 @@ paths:
       summary: List a tag's recent moves
       tags:
       - rollouts
+  /api/v1/rollouts/{owner}/{name}/{tag}/promote:
+    post:
+      description: "For the owner, writers and operators. Lets the subscribers after\
+        \ the canaries switch. Changes nothing if the rollout is rolling or released."
+      operationId: promoteRollout
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - example: latest
+        in: path
+        name: tag
+        required: true
+        schema:
+          type: string
+          not:
+            type: string
+            pattern: "^v[0-9]+$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rollout"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                tag-not-found:
+                  $ref: "#/components/examples/tag-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`artifact-not-found`: Artifact not found. `tag-not-found`:\
+            \ Tag not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "409":
+          content:
+            application/problem+json:
+              examples:
+                rollout-not-paused:
+                  $ref: "#/components/examples/rollout-not-paused"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`rollout-not-paused`: The rollout is not paused."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Promote a paused rollout
+      tags:
+      - rollouts
   /api/v1/rollouts/{owner}/{name}/{tag}/retry:
     post:
       description: "For the owner, writers and operators. Starts the next attempt:\
         \ failed subscribers try again, and a halted rollout returns to the phase\
-        \ in which it halted."
+        \ in which it halted. Offline subscribers lose their places."
       operationId: retryRollout
       parameters:
       - example: ann
@@ -8275,6 +8445,12 @@ paths:
             pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
               u3164\\uFFA0]*$"
           pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - description: "A group of the subscriber, in lower case."
+        in: query
+        name: group
+        required: false
+        schema:
+          type: string
       - description: The 'next' of the previous page.
         in: query
         name: after
@@ -8917,6 +9093,15 @@ components:
         status: 409
         title: Peer offline
         type: urn:fileswarm:problem:peer-offline
+    rollout-not-paused:
+      summary: The rollout is not paused
+      value:
+        code: rollout-not-paused
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 409
+        title: The rollout is not paused
+        type: urn:fileswarm:problem:rollout-not-paused
     store-unavailable:
       summary: Store unavailable
       value:
@@ -9239,7 +9424,7 @@ components:
           description: The number of retries.
         maySwitch:
           type: boolean
-          description: "True once released, and for a canary in the canary phase."
+          description: Whether it is the subscriber's turn.
         move:
           $ref: "#/components/schemas/Tag"
         phase:
@@ -9247,6 +9432,8 @@ components:
           enum:
           - staging
           - canary
+          - paused
+          - rolling
           - released
           - halted
       required:
@@ -9699,6 +9886,15 @@ components:
         counter:
           type: integer
           format: int64
+        failed:
+          type: integer
+          format: int32
+          description: The subscribers on which it failed and did not become live
+            later.
+        live:
+          type: integer
+          format: int32
+          description: The most subscribers that ran the version.
         outcome:
           type: string
           description: "`good` if it was released and, if it had subscribers, became\
@@ -9708,6 +9904,16 @@ components:
           - good
           - failed
           - unfinished
+        phase:
+          type: string
+          description: The last phase of its rollout.
+          enum:
+          - staging
+          - canary
+          - paused
+          - rolling
+          - released
+          - halted
         removed:
           type: boolean
           description: Whether the version has been removed since.
@@ -9720,6 +9926,10 @@ components:
         startedAt:
           type: string
           format: date-time
+        subscribers:
+          type: integer
+          format: int32
+          description: The most subscribers that its rollout had.
         version:
           type: integer
           format: int64
@@ -9727,10 +9937,14 @@ components:
       required:
       - attributes
       - counter
+      - failed
+      - live
       - outcome
+      - phase
       - removed
       - signature
       - signer
+      - subscribers
       - version
     MoveTagRequest:
       type: object
@@ -10523,10 +10737,20 @@ components:
           type: integer
           format: int32
           description: The number of retries.
+        batch:
+          type: string
+          description: "How many subscribers may be switching at once: N or P%."
+        batchSize:
+          type: integer
+          format: int32
+          description: What `batch` amounts to with the subscribers that are online.
         canary:
           type: string
           description: "How many subscribers switch first: N or P%."
           example: 10%
+        canaryGroup:
+          type: string
+          description: The group whose subscribers switch first. It overrides `canary`.
         completeCopies:
           type: integer
           format: int32
@@ -10537,12 +10761,30 @@ components:
           description: "The counter of the tag move, which identifies the rollout."
         counts:
           $ref: "#/components/schemas/SubscriberCounts"
+        haltedIn:
+          type: string
+          description: The phase that a retry of a halted rollout returns to.
+          enum:
+          - staging
+          - canary
+          - paused
+          - rolling
+          - released
+          - halted
+        lost:
+          type: integer
+          format: int32
+          description: Subscribers that left the rollout while they had a place in
+            the batch.
         name:
           type: string
           example: model
         owner:
           type: string
           example: ann
+        pause:
+          type: boolean
+          description: Whether it waits for a promotion after the canaries.
         pending:
           type: integer
           format: int32
@@ -10552,6 +10794,8 @@ components:
           enum:
           - staging
           - canary
+          - paused
+          - rolling
           - released
           - halted
         previous:
@@ -10559,6 +10803,16 @@ components:
           format: int64
           description: "The last good version, as the move signs it. A halt falls\
             \ back to it."
+        recovering:
+          type: boolean
+          description: "True if `completeCopies` is 0, but holders may be reconnecting\
+            \ after an outage."
+        rollback:
+          type: boolean
+          description: Whether the move is a rollback with a strategy.
+        signer:
+          type: string
+          description: The owner or writer that signed the move.
         size:
           type: integer
           format: int64
@@ -10574,9 +10828,19 @@ components:
           - running
           - complete
           - failed
+        stuck:
+          type: integer
+          format: int32
+          description: Switching subscribers that are offline. Each keeps its place
+            until a retry.
         subscribers:
           type: integer
           format: int32
+        switching:
+          type: integer
+          format: int32
+          description: "Subscribers whose turn has come, and that have no outcome\
+            \ yet."
         tag:
           type: string
           example: latest
@@ -10592,14 +10856,20 @@ components:
       - completeCopies
       - counter
       - counts
+      - lost
       - name
       - owner
+      - pause
       - pending
       - phase
+      - rollback
+      - signer
       - size
       - startedAt
       - status
+      - stuck
       - subscribers
+      - switching
       - tag
       - together
       - version
@@ -10786,6 +11056,10 @@ components:
           - staged
           - live
           - failed
+        switching:
+          type: boolean
+          description: "Whether its turn has come, as a canary or in a batch, and\
+            \ it has no outcome yet."
         updatedAt:
           type: string
           format: date-time
@@ -10796,6 +11070,7 @@ components:
       - peer
       - required
       - state
+      - switching
     SubscriberCounts:
       type: object
       description: The number of subscribers in each state.

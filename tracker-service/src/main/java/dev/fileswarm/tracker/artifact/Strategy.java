@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.tracker.problem.ProblemException;
+import dev.fileswarm.tracker.shared.Label;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,13 +10,26 @@ import org.jspecify.annotations.Nullable;
  * The attributes of a tag move that say how it is rolled out.
  *
  * @param canary {@code N} or {@code P%}: how many subscribers switch first
+ * @param canaryGroup the group whose subscribers are the canaries; it overrides the size in {@code canary}
+ * @param pause whether the rollout waits for a promotion after the canaries
+ * @param batch {@code N} or {@code P%}: how many subscribers may be switching at once
  * @param together whether every online subscriber stages the version before any switches
  * @param previous the tag's last good version before the move
  */
 public record Strategy(
-        @Nullable String canary, boolean together, @Nullable Long previous) {
+        @Nullable String canary,
+        @Nullable String canaryGroup,
+        boolean pause,
+        @Nullable String batch,
+        boolean together,
+        @Nullable Long previous,
+        boolean rollback) {
     private static final Rule CANARY =
             new Rule("canary", "[1-9][0-9]{0,8}|([1-9][0-9]?|100)%", "a number from 1, or a share from 1% to 100%");
+    private static final Rule CANARY_GROUP =
+            new Rule("canary-group", Label.FORM, "a group's name in lower case, without '@'");
+    private static final Rule PAUSE = new Rule("pause", "true", "'true', or be left out");
+    private static final Rule BATCH = new Rule("batch", CANARY.pattern(), CANARY.expected());
     private static final Rule TOGETHER = new Rule("together", "true", "'true', or be left out");
     private static final Rule PREVIOUS = new Rule("previous", "[1-9][0-9]{0,15}", "a version number, such as 7");
 
@@ -32,25 +46,53 @@ public record Strategy(
         String previous = PREVIOUS.validValue(attributes);
         return new Strategy(
                 CANARY.validValue(attributes),
+                CANARY_GROUP.validValue(attributes),
+                PAUSE.validValue(attributes) != null,
+                BATCH.validValue(attributes),
                 TOGETHER.validValue(attributes) != null,
-                previous == null ? null : Long.valueOf(previous));
+                previous == null ? null : Long.valueOf(previous),
+                "true".equals(attributes.get("rollback")));
     }
 
     /** Returns the attributes of a requested tag move, or an empty map if it has none. */
     static Map<String, String> requireValid(String field, @Nullable Map<String, String> requested) {
         Map<String, String> attributes = Attributes.requireValid(field, requested);
-        for (Rule rule : List.of(CANARY, TOGETHER, PREVIOUS)) {
+        for (Rule rule : List.of(CANARY, CANARY_GROUP, PAUSE, BATCH, TOGETHER, PREVIOUS)) {
             if (attributes.containsKey(rule.key()) && rule.validValue(attributes) == null) {
                 throw ProblemException.invalid(field + "." + rule.key(), "must be " + rule.expected());
             }
         }
+        if (of(attributes).lacksCanary()) {
+            throw ProblemException.invalid(
+                    field + "." + CANARY.key(), "is needed with canary-group, pause and, except in a rollback, batch");
+        }
         return attributes;
+    }
+
+    /** Agents before 0.3.0 notice a halt only if the move has canaries. The batches of a rollback never halt. */
+    private boolean lacksCanary() {
+        return canary == null && (canaryGroup != null || pause || stopsAtAnyFailure());
+    }
+
+    /** Whether the failure of any subscriber, and not only of a canary, keeps the others from switching. */
+    public boolean stopsAtAnyFailure() {
+        return batch != null && !rollback;
+    }
+
+    /** How many of this many subscribers may be switching at once. A percentage is rounded down, but not to zero. */
+    public int batchAmong(int subscribers) {
+        if (batch == null) return subscribers;
+        return batch.endsWith("%") ? Math.max(1, subscribers * percent(batch) / 100) : Integer.parseInt(batch);
     }
 
     /** The number of canaries to choose from this many subscribers. A percentage is rounded up. */
     public int canariesAmong(int subscribers) {
         if (canary == null) return 0;
         if (!canary.endsWith("%")) return Math.min(subscribers, Integer.parseInt(canary));
-        return Math.ceilDiv(subscribers * Integer.parseInt(canary, 0, canary.length() - 1, 10), 100);
+        return Math.ceilDiv(subscribers * percent(canary), 100);
+    }
+
+    private static int percent(String share) {
+        return Integer.parseInt(share, 0, share.length() - 1, 10);
     }
 }

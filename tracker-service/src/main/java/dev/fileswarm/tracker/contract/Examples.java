@@ -30,6 +30,7 @@ final class Examples {
             "getRollout",
             "listRolloutSubscribers",
             "listTagMoves",
+            "promoteRollout",
             "retryRollout");
     private static final String NAME = "ann";
     private static final String MESSAGE = "1790000000000-00c0ffee00";

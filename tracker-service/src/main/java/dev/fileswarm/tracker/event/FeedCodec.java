@@ -5,6 +5,7 @@ import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.shared.ContentId;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Date;
+import java.util.List;
 import org.bson.Document;
 
 /** How events look in the store. */
@@ -40,7 +41,11 @@ final class FeedCodec {
                 document("sight", sight.name()).append(OTHER, sight.reader().text());
             case FeedEvent.SignedOut out -> document("signed-out", out.name()).append("session", out.session());
             case FeedEvent.Assigned assigned ->
-                new Document(KIND, "assigned").append(TAG, assigned.tag().key());
+                new Document(KIND, "assigned")
+                        .append(TAG, assigned.tag().key())
+                        .append(
+                                NAMES,
+                                assigned.only().stream().map(PeerName::text).toList());
             case FeedEvent.Progressed progressed ->
                 new Document(KIND, "progressed").append(TAG, progressed.tag().key());
             case FeedEvent.Lost ignored -> new Document(KIND, "lost");
@@ -67,7 +72,12 @@ final class FeedCodec {
             case "introduction" -> new FeedEvent.Introduction(name(event), other(event));
             case "sight" -> new FeedEvent.Sight(name(event), other(event));
             case "signed-out" -> new FeedEvent.SignedOut(name(event), event.getString("session"));
-            case "assigned" -> new FeedEvent.Assigned(TagId.parse(event.getString(TAG)));
+            case "assigned" ->
+                new FeedEvent.Assigned(
+                        TagId.parse(event.getString(TAG)),
+                        event.getList(NAMES, String.class, List.of()).stream()
+                                .map(PeerName::of)
+                                .toList());
             case "progressed" -> new FeedEvent.Progressed(TagId.parse(event.getString(TAG)));
             default -> new FeedEvent.Lost();
         };

@@ -46,8 +46,17 @@ sealed interface FeedEvent {
         }
     }
 
-    /** The tag moved, or its rollout's phase, attempt or canaries changed. */
-    record Assigned(TagId tag) implements FeedEvent {}
+    /**
+     * The assignments of a tag's subscribers have changed.
+     *
+     * @param only the subscribers that it concerns; empty for all
+     */
+    record Assigned(TagId tag, List<PeerName> only) implements FeedEvent {
+        @Override
+        public int weight() {
+            return 1 + only.size();
+        }
+    }
 
     /** A subscriber of the tag came, left or changed its state. */
     record Progressed(TagId tag) implements FeedEvent {}

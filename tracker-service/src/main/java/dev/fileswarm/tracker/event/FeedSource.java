@@ -51,7 +51,7 @@ class FeedSource {
     @EventListener
     void on(RolloutEvent event) {
         switch (event) {
-            case RolloutEvent.Assigned assigned -> feed.tell(new FeedEvent.Assigned(assigned.tag()));
+            case RolloutEvent.Assigned assigned -> feed.tell(new FeedEvent.Assigned(assigned.tag(), assigned.only()));
             case RolloutEvent.Progressed progressed -> feed.tell(new FeedEvent.Progressed(progressed.tag()));
         }
     }

@@ -118,7 +118,7 @@ class Renderer {
                 case FeedEvent.Introduction introduction -> introduction(introduction, cursor);
                 case FeedEvent.Sight sight -> sight(sight, cursor);
                 case FeedEvent.SignedOut out -> rendering.signedOut(out.name(), out.session());
-                case FeedEvent.Assigned assigned -> assignment(assigned.tag(), cursor);
+                case FeedEvent.Assigned assigned -> assignment(assigned.tag(), Set.copyOf(assigned.only()), cursor);
                 case FeedEvent.Progressed progressed -> rendering.toWatchers(progressed.tag());
                 case FeedEvent.Lost ignored ->
                     rendering.toAll(null, events.event("resync", cursor, new EventViews.Reason("lost")), Set.of());
@@ -177,9 +177,10 @@ class Renderer {
                             Map.of(introduction.to(), events.event("introduction", cursor, told))));
         }
 
-        private void assignment(TagId tag, String cursor) {
+        private void assignment(TagId tag, Set<PeerName> only, String cursor) {
             Set<PeerName> readers = audience.stream()
                     .filter(stream -> stream.topics().contains(Topic.ROLLOUTS))
+                    .filter(stream -> only.isEmpty() || only.contains(stream.reader()))
                     .map(EventStream::reader)
                     .collect(Collectors.toSet());
             // Most subscribers get the same view, which is serialized once.

@@ -16,5 +16,5 @@ public record AssignmentView(
         @Schema(requiredMode = REQUIRED, description = "The number of retries.")
         int attempt,
 
-        @Schema(requiredMode = REQUIRED, description = "True once released, and for a canary in the canary phase.")
+        @Schema(requiredMode = REQUIRED, description = "Whether it is the subscriber's turn.")
         boolean maySwitch) {}

@@ -84,7 +84,8 @@ class Assignments {
         TagView move =
                 sight.hidesAnybody() ? tags.view(assignment.tag(), sight).orElse(assignment.move()) : assignment.move();
         RolloutState state = assignment.state();
-        return new AssignmentView(move, state.phase(), state.attempt(), state.maySwitch(subscriber.key()));
+        return new AssignmentView(
+                move, state.phaseFor(subscriber.key()), state.attempt(), state.maySwitch(subscriber.key()));
     }
 
     private List<Page<Assignment>> readAll(List<Request> requests) {

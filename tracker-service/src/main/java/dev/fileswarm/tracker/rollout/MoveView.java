@@ -28,6 +28,20 @@ record MoveView(
 
         @Nullable Instant startedAt,
 
+        @Schema(requiredMode = REQUIRED, description = "The last phase of its rollout.")
+        Phase phase,
+
+        @Schema(requiredMode = REQUIRED, description = "The most subscribers that its rollout had.")
+        int subscribers,
+
+        @Schema(requiredMode = REQUIRED, description = "The most subscribers that ran the version.")
+        int live,
+
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "The subscribers on which it failed and did not become live later.")
+        int failed,
+
         @Schema(
                 requiredMode = REQUIRED,
                 description = "`good` if it was released and, if it had subscribers, became live on more of them"
@@ -46,6 +60,10 @@ record MoveView(
                 move.signature(),
                 move.attributes().getOrDefault("writer", owner.text()),
                 recorded.startedAt(),
+                recorded.phase(),
+                recorded.subscribers(),
+                recorded.live(),
+                recorded.failed(),
                 recorded.outcome(),
                 removed);
     }

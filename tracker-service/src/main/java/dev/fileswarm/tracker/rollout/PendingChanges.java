@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.rollout;
 
-import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.shared.PeerName;
@@ -34,6 +33,7 @@ class PendingChanges {
     private final SubscriptionStore store;
     private final SubscribedTags subscribedTags;
     private final Reconciler reconciler;
+    private final Backlog backlog;
     private final MoveHistory history;
     private final ApplicationEventPublisher events;
 
@@ -41,17 +41,19 @@ class PendingChanges {
             SubscriptionStore store,
             SubscribedTags subscribedTags,
             Reconciler reconciler,
+            Backlog backlog,
             MoveHistory history,
             ApplicationEventPublisher events) {
         this.store = store;
         this.subscribedTags = subscribedTags;
         this.reconciler = reconciler;
+        this.backlog = backlog;
         this.history = history;
         this.events = events;
     }
 
-    @EventListener({PeerEvent.CameOnline.class, PeerEvent.WentOffline.class})
-    void presenceChanged(PeerEvent event) {
+    @EventListener({PeerEvent.CameOnline.class, PeerEvent.WentOffline.class, PeerEvent.GroupsChanged.class})
+    void peerChanged(PeerEvent event) {
         peers.add(event.name());
     }
 
@@ -60,25 +62,28 @@ class PendingChanges {
         subscriptions.addAll(changed);
     }
 
-    /** Notes tags whose subscribers have reported a new state. The caller reconciles them itself. */
-    void statesChanged(Collection<TagId> tags) {
-        reported.addAll(tags);
-        unrecorded.addAll(tags);
+    /** Notes that a subscriber of the tag has reported a new state. */
+    void stateChanged(TagId tag) {
+        reported.add(tag);
+        backlog.add(tag);
     }
 
     @Scheduled(fixedDelay = FLUSH_EVERY_MILLIS)
     void flush() {
-        Set<TagId> changed = drain(reported);
+        List<TagId> due = List.of();
         try {
             Set<Subscription> affected = drain(subscriptions);
             store.ofPeers(drain(peers)).forEach(set -> affected.addAll(set.subscriptions()));
-            List<CurrentTag> tags = subscribedTags.of(affected);
-            tags.forEach(tag -> changed.add(tag.id()));
-            reconciler.reconcileDue(tags);
+            subscribedTags.of(affected).forEach(tag -> backlog.add(tag.id()));
+            due = backlog.tick();
+            for (TagId tag : due) {
+                if (reported.remove(tag)) unrecorded.add(tag);
+            }
+            reconciler.reconcileDue(subscribedTags.existing(due));
         } catch (RuntimeException e) {
             LOG.debug("Could not advance rollouts; the next sweep will", e);
         }
-        changed.forEach(tag -> events.publishEvent(new RolloutEvent.Progressed(tag)));
+        due.forEach(tag -> events.publishEvent(new RolloutEvent.Progressed(tag)));
     }
 
     /** Records outcomes before later reports replace them, as a restart of a subscriber does. */

@@ -10,7 +10,13 @@ enum Phase {
     /** Only the canaries. */
     @JsonProperty("canary")
     CANARY,
-    /** All. */
+    /** Only the canaries, which are live, until a promotion. */
+    @JsonProperty("paused")
+    PAUSED,
+    /** Those that have a place in the batch. */
+    @JsonProperty("rolling")
+    ROLLING,
+    /** All, except that subscribers that missed the batches still need a place in one. */
     @JsonProperty("released")
     RELEASED,
     /** None, until a retry or the next move. */
@@ -19,6 +25,6 @@ enum Phase {
 
     /** Whether reports and presence can end this phase. */
     boolean isGated() {
-        return this == STAGING || this == CANARY;
+        return this != RELEASED && this != HALTED;
     }
 }

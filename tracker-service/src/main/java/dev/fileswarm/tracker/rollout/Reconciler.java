@@ -3,14 +3,14 @@ package dev.fileswarm.tracker.rollout;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
-import dev.fileswarm.tracker.peer.OutageGrace;
+import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
@@ -20,7 +20,7 @@ class Reconciler {
     private final RolloutStore store;
     private final TagLookup tags;
     private final Subscribers subscribers;
-    private final OutageGrace grace;
+    private final Backlog backlog;
     private final RolloutMetrics metrics;
     private final ApplicationEventPublisher events;
     private final Clock clock;
@@ -29,14 +29,14 @@ class Reconciler {
             RolloutStore store,
             TagLookup tags,
             Subscribers subscribers,
-            OutageGrace grace,
+            Backlog backlog,
             RolloutMetrics metrics,
             ApplicationEventPublisher events,
             Clock clock) {
         this.store = store;
         this.tags = tags;
         this.subscribers = subscribers;
-        this.grace = grace;
+        this.backlog = backlog;
         this.metrics = metrics;
         this.events = events;
         this.clock = clock;
@@ -44,15 +44,20 @@ class Reconciler {
 
     /** Creates or advances the record as needed. Empty if the tag does not exist. */
     Optional<Rollout> reconcile(TagId id) {
-        return update(id, (rollout, _) -> rollout);
+        return update(id, UnaryOperator.identity());
     }
 
     /** Starts the next attempt. Empty if the tag does not exist. */
     Optional<Rollout> retry(TagId id) {
-        return update(id, RolloutDocument::retried);
+        return update(id, Rollout::retried);
     }
 
-    /** Reconciles those of the tags whose record is missing, outdated or gated. The others cost one query in all. */
+    /** Ends a pause, if there is one. Empty if the tag does not exist. */
+    Optional<Rollout> promote(TagId id) {
+        return update(id, Rollout::promoted);
+    }
+
+    /** Reconciles those of the tags whose record is missing, outdated or open. The others cost one query in all. */
     void reconcileDue(Collection<CurrentTag> current) {
         Map<String, RolloutDocument> stored =
                 store.findAll(current.stream().map(CurrentTag::id).toList());
@@ -60,48 +65,44 @@ class Reconciler {
             RolloutDocument document = stored.get(tag.id().key());
             if (document == null
                     || document.counter() != tag.counter()
-                    || document.phase().isGated()) {
+                    || document.state().isOpen()) {
                 reconcile(tag.id());
             }
         }
     }
 
-    private Optional<Rollout> update(TagId id, BiFunction<RolloutDocument, List<Subscriber>, RolloutDocument> request) {
+    private Optional<Rollout> update(TagId id, UnaryOperator<Rollout> request) {
         while (true) {
             // The record is read first, so that what replaces it is never derived from older data.
             RolloutDocument stored = store.find(id).orElse(null);
             CurrentTag tag = tags.find(id).orElse(null);
             if (tag == null) return Optional.empty();
             List<Subscriber> all = subscribers.of(id);
+            backlog.counted(id, all.size());
             RolloutDocument current = stored != null && stored.counter() == tag.counter()
                     ? stored
-                    : RolloutDocument.start(tag, all, clock.instant());
-            RolloutDocument requested = request.apply(current, all);
-            List<RolloutState.Participant> participants = participants(requested, all);
-            RolloutDocument next = requested.with(
-                    requested.state().advance(tag.strategy(), participants),
-                    participants.stream().anyMatch(RolloutState.Participant::online));
-            if (!next.equals(stored)) {
-                if (!store.compareAndSet(stored, next)) continue;
-                if (!current.equals(stored) || next.phase() != current.phase()) metrics.entered(next.phase());
-                if (!current.equals(stored) || !next.state().equals(current.state()))
-                    events.publishEvent(new RolloutEvent.Assigned(id));
+                    : RolloutDocument.start(tag, stored, all, clock.instant());
+            Rollout rollout = request.apply(Rollout.advanced(tag, current, all));
+            if (!rollout.document().equals(stored)) {
+                if (!store.compareAndSet(stored, rollout.document())) continue;
+                announce(id, stored, rollout.document());
             }
-            return Optional.of(new Rollout(tag, next, all));
+            return Optional.of(rollout);
         }
     }
 
-    /**
-     * After an outage every lease has expired, and the first subscriber to return would pass a gate alone. So subscribers
-     * count as online until they have had time to reconnect. A canary that does not return in that time is replaced.
-     */
-    private List<RolloutState.Participant> participants(RolloutDocument rollout, List<Subscriber> all) {
-        Instant now = clock.instant();
-        return all.stream()
-                .map(one -> new RolloutState.Participant(
-                        one.key(),
-                        one.peer().online() || grace.excuses(one.peer().lastSeenAt(), now),
-                        one.reportIn(rollout).state()))
-                .toList();
+    /** Only a new move, phase or attempt goes to all subscribers, so that each gets a few events however many batches there are. */
+    private void announce(TagId id, @Nullable RolloutDocument former, RolloutDocument next) {
+        if (former == null || former.counter() != next.counter() || former.phase() != next.phase()) {
+            metrics.entered(next.phase());
+            events.publishEvent(new RolloutEvent.Assigned(id, List.of()));
+        } else if (former.attempt() != next.attempt()) {
+            events.publishEvent(new RolloutEvent.Assigned(id, List.of()));
+        } else {
+            List<PeerName> reassigned = next.state().reassignedSince(former.state()).stream()
+                    .map(PeerName::of)
+                    .toList();
+            if (!reassigned.isEmpty()) events.publishEvent(new RolloutEvent.Assigned(id, reassigned));
+        }
     }
 }

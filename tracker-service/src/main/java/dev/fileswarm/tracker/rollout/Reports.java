@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * Stores subscribers' reports, and advances the rollouts that they affect before the subscriber is answered. Concurrent
- * requests share one batch, so a thousand subscribers cost a few bulk writes and a few passes over their rollout.
+ * Stores subscribers' reports. A failure, and any new state in a small rollout, takes effect before the subscriber is answered;
+ * other changes wait in the {@link Backlog}. Concurrent requests share one bulk write.
  */
 @Component
 class Reports {
@@ -33,6 +33,7 @@ class Reports {
     private final SubscriptionStore subscriptions;
     private final SubscribedTags tags;
     private final Reconciler reconciler;
+    private final Backlog backlog;
     private final PendingChanges pending;
     private final RolloutMetrics metrics;
     private final Limits limits;
@@ -45,6 +46,7 @@ class Reports {
             SubscriptionStore subscriptions,
             SubscribedTags tags,
             Reconciler reconciler,
+            Backlog backlog,
             PendingChanges pending,
             RolloutMetrics metrics,
             Limits limits,
@@ -53,6 +55,7 @@ class Reports {
         this.subscriptions = subscriptions;
         this.tags = tags;
         this.reconciler = reconciler;
+        this.backlog = backlog;
         this.pending = pending;
         this.metrics = metrics;
         this.limits = limits;
@@ -79,18 +82,17 @@ class Reports {
                 .toList();
         store.saveAll(changed);
 
-        Set<String> withNewState = new HashSet<>();
+        Set<TagId> urgent = new HashSet<>();
         for (ReportDocument one : changed) {
             Report before = former.get(one.id());
             if (before != null && before.hasSameState(one.report())) continue;
             metrics.reported(one.report().state());
-            withNewState.add(one.rollout());
+            TagId tag = TagId.parse(one.rollout());
+            pending.stateChanged(tag);
+            if (backlog.isSmall(tag) || one.report().state() == SubscriberState.FAILED) urgent.add(tag);
         }
-        List<CurrentTag> affected = existing.stream()
-                .filter(tag -> withNewState.contains(tag.id().key()))
-                .toList();
-        pending.statesChanged(affected.stream().map(CurrentTag::id).toList());
-        reconciler.reconcileDue(affected);
+        reconciler.reconcileDue(
+                existing.stream().filter(tag -> urgent.contains(tag.id())).toList());
         return Collections.nCopies(requests.size(), true);
     }
 

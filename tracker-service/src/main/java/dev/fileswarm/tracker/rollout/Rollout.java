@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.peer.Sight;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -13,6 +14,23 @@ import java.util.stream.Stream;
  */
 record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscribers) {
 
+    /** The rollout with every due transition made, and without the ephemeral members that have vanished. */
+    static Rollout advanced(CurrentTag tag, RolloutDocument document, List<Subscriber> subscribers) {
+        List<Subscriber> present = subscribers.stream()
+                .filter(one -> !one.hasVanishedFrom(document))
+                .toList();
+        return new Rollout(
+                tag, document.advanced(tag.strategy(), present, tag.move().number()), present);
+    }
+
+    Rollout retried() {
+        return advanced(tag, document.retried(subscribers), subscribers);
+    }
+
+    Rollout promoted() {
+        return advanced(tag, document.promoted(tag.strategy()), subscribers);
+    }
+
     /** The last report of each subscriber that has sent one, whichever move it is about. */
     List<Report> reports() {
         return subscribers.stream()
@@ -23,8 +41,9 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
 
     /** The subscribers as one reader sees them, by name. */
     List<SubscriberView> subscriberViews(Sight sight) {
-        Set<String> required = Set.copyOf(document.required());
-        Set<String> canaries = Set.copyOf(document.canaries());
+        Set<String> required = new HashSet<>(document.required());
+        Set<String> canaries = new HashSet<>(document.canaries());
+        Set<String> admitted = new HashSet<>(document.state().admitted());
         return subscribers.stream()
                 .map(subscriber -> {
                     Subscriber seen = subscriber.seenWith(sight);
@@ -35,7 +54,8 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
                             seen,
                             seen.reportIn(document),
                             isRevealed && required.contains(seen.key()),
-                            isRevealed && canaries.contains(seen.key()));
+                            isRevealed && canaries.contains(seen.key()),
+                            !sight.isHidden(subscriber.peer()) && admitted.contains(seen.key()));
                 })
                 .toList();
     }

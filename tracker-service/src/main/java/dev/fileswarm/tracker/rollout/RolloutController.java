@@ -4,6 +4,8 @@ import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.artifact.WriteAccess;
+import dev.fileswarm.tracker.audit.AuditAction;
+import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
 import dev.fileswarm.tracker.peer.Blocks;
@@ -19,6 +21,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -27,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What a publisher does: it watches rollouts and retries them. */
+/** What a publisher does: it watches, promotes and retries rollouts. */
 @Tag(name = RolloutController.SECTION, description = RolloutController.DESCRIPTION)
 @RestController
 @RequestMapping("/api/v1/rollouts")
@@ -44,6 +47,7 @@ class RolloutController {
     private final WriteAccess access;
     private final Blocks blocks;
     private final Limits limits;
+    private final AuditLog audit;
 
     RolloutController(
             RolloutQueries queries,
@@ -52,7 +56,8 @@ class RolloutController {
             TagLookup tags,
             WriteAccess access,
             Blocks blocks,
-            Limits limits) {
+            Limits limits,
+            AuditLog audit) {
         this.queries = queries;
         this.reconciler = reconciler;
         this.history = history;
@@ -60,6 +65,7 @@ class RolloutController {
         this.access = access;
         this.blocks = blocks;
         this.limits = limits;
+        this.audit = audit;
     }
 
     @Operation(
@@ -135,22 +141,56 @@ class RolloutController {
             summary = "Retry a rollout",
             description =
                     "For the owner, writers and operators. Starts the next attempt: failed subscribers try again, and a"
-                            + " halted rollout returns to the phase in which it halted.")
+                            + " halted rollout returns to the phase in which it halted. Offline subscribers lose their places.")
     @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.NOT_ALLOWED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
     @PostMapping("/{owner}/{name}/{tag}/retry")
     RolloutView retry(
             @PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
         TagId id = TagId.of(owner, name, tag);
+        requireControl(caller, id, "retry");
+        RolloutView rollout = view(reconciler.retry(id), id, caller);
+        audit.record(AuditAction.RETRY, id.key(), "v" + rollout.version());
+        return rollout;
+    }
+
+    @Operation(
+            operationId = "promoteRollout",
+            summary = "Promote a paused rollout",
+            description = "For the owner, writers and operators. Lets the subscribers after the canaries switch."
+                    + " Changes nothing if the rollout is rolling or released.")
+    @Fails({
+        ErrorCode.VALIDATION_FAILED,
+        ErrorCode.NOT_ALLOWED,
+        ErrorCode.ARTIFACT_NOT_FOUND,
+        ErrorCode.TAG_NOT_FOUND,
+        ErrorCode.ROLLOUT_NOT_PAUSED
+    })
+    @PostMapping("/{owner}/{name}/{tag}/promote")
+    RolloutView promote(
+            @PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
+        TagId id = TagId.of(owner, name, tag);
+        requireControl(caller, id, "promote");
+        RolloutView rollout = view(reconciler.promote(id), id, caller);
+        if (rollout.phase() != Phase.ROLLING && rollout.phase() != Phase.RELEASED) {
+            String state = rollout.phase() == Phase.HALTED ? "is halted" : "has not reached a pause";
+            throw new ProblemException(ErrorCode.ROLLOUT_NOT_PAUSED, "The rollout of " + id.key() + " " + state + ".");
+        }
+        audit.record(AuditAction.PROMOTE, id.key(), "v" + rollout.version());
+        return rollout;
+    }
+
+    private void requireControl(Caller caller, TagId id, String verb) {
         if (!caller.operator() && !access.mayWrite(caller, id.artifact())) {
             throw new ProblemException(
                     ErrorCode.NOT_ALLOWED,
-                    "Only '" + owner + "', the artifact's writers and operators can retry a rollout of " + id.artifact()
-                            + ".");
+                    "Only '" + id.artifact().owner() + "', the artifact's writers and operators can " + verb
+                            + " a rollout of " + id.artifact() + ".");
         }
         caller.peer().ifPresent(peer -> limits.take(Rate.PUBLISHES_PER_PEER, peer.key()));
-        return reconciler
-                .retry(id)
-                .flatMap(rollout -> queries.view(rollout, blocks.sightOf(caller)))
+    }
+
+    private RolloutView view(Optional<Rollout> changed, TagId id, Caller caller) {
+        return changed.flatMap(rollout -> queries.view(rollout, blocks.sightOf(caller)))
                 .orElseThrow(() -> tags.notFound(id));
     }
 }

@@ -1,8 +1,10 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.CurrentTag;
+import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.artifact.TagId;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +16,10 @@ import org.springframework.data.mongodb.core.mapping.Document;
  *
  * @param id see {@link TagId#key}
  * @param counter the counter of the tag move
- * @param revision the number of updates since that move
+ * @param revision grows with every update since that move
  * @param required the subscribers that were online at the start or the last retry, in lower case
  * @param idle true while the rollout is gated and no subscriber is online; otherwise null
+ * @param stuck how many subscribers are offline and keep a place as a canary or in the batch; null for none
  */
 @Document(RolloutStore.ROLLOUTS)
 record RolloutDocument(
@@ -29,30 +32,54 @@ record RolloutDocument(
         @Nullable Phase haltedIn,
         int attempt,
         List<String> canaries,
-        @Nullable Boolean idle) {
+        @Nullable Batch batch,
+        @Nullable Boolean idle,
+        @Nullable Integer stuck) {
 
-    static RolloutDocument start(CurrentTag tag, List<Subscriber> subscribers, Instant now) {
-
-        Phase first = RolloutState.start(tag.strategy()).phase();
+    static RolloutDocument start(
+            CurrentTag tag, @Nullable RolloutDocument superseded, List<Subscriber> subscribers, Instant now) {
+        RolloutState first = RolloutState.start(tag.strategy(), superseded == null ? null : superseded.batch());
         return new RolloutDocument(
-                tag.id().key(), tag.counter(), 0, now, online(subscribers), first, null, 0, List.of(), null);
+                tag.id().key(),
+                tag.counter(),
+                0,
+                now,
+                online(subscribers),
+                first.phase(),
+                null,
+                0,
+                List.of(),
+                first.batch(),
+                null,
+                null);
     }
 
     /** The next attempt, which requires the subscribers that are online now. */
     RolloutDocument retried(List<Subscriber> subscribers) {
         List<String> online = online(subscribers);
-        RolloutState next = state().retry(online);
-        return new RolloutDocument(
-                id,
-                counter,
-                revision + 1,
-                startedAt,
-                online,
-                next.phase(),
-                next.haltedIn(),
-                next.attempt(),
-                next.canaries(),
-                idle);
+        return revised(online, state().retry(new HashSet<>(online)), idle, stuck);
+    }
+
+    RolloutDocument promoted(Strategy strategy) {
+        return revised(required, state().promote(strategy), idle, stuck);
+    }
+
+    /** The record with every due transition made. */
+    RolloutDocument advanced(Strategy strategy, List<Subscriber> subscribers, long version) {
+        List<Participant> all = subscribers.stream()
+                .map(one -> one.participantIn(this, strategy, version))
+                .toList();
+        RolloutState next = state().advance(strategy, all);
+        boolean isIdle = next.phase().isGated() && all.stream().noneMatch(Participant::isExpected);
+        long offline = all.stream()
+                .filter(Participant.among(next.admitted()))
+                .filter(one -> !one.isExpected() && !one.state().isOutcome())
+                .count();
+        return revised(
+                required,
+                next,
+                isIdle ? Boolean.TRUE : null,
+                offline > 0 && next.isOpen() ? Integer.valueOf((int) offline) : null);
     }
 
     private static List<String> online(List<Subscriber> subscribers) {
@@ -63,23 +90,25 @@ record RolloutDocument(
     }
 
     RolloutState state() {
-        return new RolloutState(phase, haltedIn, attempt, canaries);
+        return new RolloutState(phase, haltedIn, attempt, canaries, batch);
     }
 
     /** The next revision, or this one if nothing has changed. */
-    RolloutDocument with(RolloutState next, boolean isAnyOnline) {
-        Boolean nextIdle = (next.phase().isGated() && !isAnyOnline) ? Boolean.TRUE : null;
-        if (next.equals(state()) && Objects.equals(nextIdle, idle)) return this;
+    private RolloutDocument revised(
+            List<String> nextRequired, RolloutState next, @Nullable Boolean nextIdle, @Nullable Integer nextStuck) {
+        if (next.equals(state()) && Objects.equals(nextIdle, idle) && Objects.equals(nextStuck, stuck)) return this;
         return new RolloutDocument(
                 id,
                 counter,
                 revision + 1,
                 startedAt,
-                required,
+                nextRequired,
                 next.phase(),
                 next.haltedIn(),
                 next.attempt(),
                 next.canaries(),
-                nextIdle);
+                next.batch(),
+                nextIdle,
+                nextStuck);
     }
 }

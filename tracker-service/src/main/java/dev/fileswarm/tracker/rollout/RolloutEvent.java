@@ -1,11 +1,17 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.util.List;
 
 /** A change that event streams may want to hear of. Published inside the process, after the write. */
 public sealed interface RolloutEvent {
-    /** The tag moved, or the rollout's phase, attempt or canaries changed. */
-    record Assigned(TagId tag) implements RolloutEvent {}
+    /**
+     * The tag moved, the rollout's phase or attempt changed, or it is the turn of some subscribers.
+     *
+     * @param only the subscribers that it concerns; empty for all
+     */
+    record Assigned(TagId tag, List<PeerName> only) implements RolloutEvent {}
 
     /** A subscriber of the tag came, left or changed its state. */
     record Progressed(TagId tag) implements RolloutEvent {}

@@ -3,8 +3,12 @@ package dev.fileswarm.tracker.rollout;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
@@ -15,10 +19,17 @@ class RolloutMetrics {
     private final MeterRegistry registry;
 
     RolloutMetrics(
-            MeterRegistry registry, SubscriptionStore subscriptions, RolloutStore rollouts, ReportStore reports) {
+            MeterRegistry registry,
+            SubscriptionStore subscriptions,
+            RolloutStore rollouts,
+            ReportStore reports,
+            Clock clock) {
         this.registry = registry;
         gauge("fileswarm.subscribers", subscriptions::estimatedCount)
                 .description("Peers that have at least one subscription")
+                .register(registry);
+        gauge("fileswarm.rollout.stuck.subscribers", rollouts::countStuckSubscribers)
+                .description("Subscribers that went offline while switching, and keep their places")
                 .register(registry);
         for (Phase phase : Phase.values()) {
             gauge("fileswarm.rollouts", () -> rollouts.countIn(phase))
@@ -26,6 +37,12 @@ class RolloutMetrics {
                     .tag("phase", label(phase))
                     .register(registry);
             transitions(phase);
+            if (!phase.isGated()) continue;
+            gauge("fileswarm.rollout.oldest", () -> secondsSince(rollouts.oldestStartIn(phase), clock))
+                    .description("Time since the start of the oldest rollout in a phase that has an online subscriber")
+                    .baseUnit("seconds")
+                    .tag("phase", label(phase))
+                    .register(registry);
         }
         for (SubscriberState state : EnumSet.complementOf(EnumSet.of(SubscriberState.OFFLINE))) {
             gauge("fileswarm.subscriber.states", () -> reports.countIn(state))
@@ -67,6 +84,11 @@ class RolloutMetrics {
                 return Double.NaN;
             }
         });
+    }
+
+    private static long secondsSince(Optional<Instant> start, Clock clock) {
+        return start.map(time -> Duration.between(time, clock.instant()).toSeconds())
+                .orElse(0L);
     }
 
     private static String label(Enum<?> value) {

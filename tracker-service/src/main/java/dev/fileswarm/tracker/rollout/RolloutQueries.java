@@ -1,14 +1,20 @@
 package dev.fileswarm.tracker.rollout;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
+import dev.fileswarm.tracker.peer.OutageGrace;
 import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.shared.Caches;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.Together;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,11 +33,20 @@ class RolloutQueries {
 
     private static final int BATCHES_AT_ONCE = 2;
     private static final int READS_PER_BATCH = 100;
+    private static final int MAX_PAGED = 20;
+    private static final Duration PAGED_FOR = Duration.ofSeconds(2);
 
     /** Concurrent readers of one rollout share one pass over its subscribers. */
     private final Together<TagId, Optional<Rollout>> reads =
             new Together<>(BATCHES_AT_ONCE, READS_PER_BATCH, this::readAll);
 
+    /** What the first page of a list of subscribers was cut from, so that the further pages do not each read all subscribers. */
+    private final Cache<TagId, Rollout> paged =
+            Caches.builder().maximumSize(MAX_PAGED).expireAfterWrite(PAGED_FOR).build();
+
+    private final RolloutStore store;
+    private final OutageGrace grace;
+    private final Clock clock;
     private final Reconciler reconciler;
     private final TagLookup tags;
     private final SubscribedTags subscribedTags;
@@ -41,7 +56,16 @@ class RolloutQueries {
     record Filter(@Nullable PeerName owner, @Nullable String name, RolloutView.@Nullable Status status) {}
 
     RolloutQueries(
-            Reconciler reconciler, TagLookup tags, SubscribedTags subscribedTags, SubscriptionStore subscriptions) {
+            RolloutStore store,
+            OutageGrace grace,
+            Clock clock,
+            Reconciler reconciler,
+            TagLookup tags,
+            SubscribedTags subscribedTags,
+            SubscriptionStore subscriptions) {
+        this.store = store;
+        this.grace = grace;
+        this.clock = clock;
         this.reconciler = reconciler;
         this.tags = tags;
         this.subscribedTags = subscribedTags;
@@ -82,19 +106,37 @@ class RolloutQueries {
     Page<SubscriberView> subscribers(
             TagId id, @Nullable SubscriberState state, @Nullable String after, int limit, Sight sight) {
         String previous = Objects.requireNonNullElse(Cursor.SUBSCRIBERS.key(after), "");
-        List<SubscriberView> matching =
-                reads.ask(id).orElseThrow(() -> tags.notFound(id)).subscriberViews(sight).stream()
-                        .filter(view -> (state == null || view.state() == state)
-                                && view.key().compareTo(previous) > 0)
-                        .limit(limit + 1L)
-                        .toList();
+        List<SubscriberView> matching = readForPage(id, after == null).subscriberViews(sight).stream()
+                .filter(view ->
+                        (state == null || view.state() == state) && view.key().compareTo(previous) > 0)
+                .limit(limit + 1L)
+                .toList();
         return Page.cut(matching, limit, view -> Cursor.SUBSCRIBERS.behind(view.key()));
     }
 
     /** Empty if the rollout's version was removed after it was read. */
     Optional<RolloutView> view(Rollout rollout, Sight sight) {
         return tags.view(rollout.tag(), sight)
-                .map(move -> RolloutView.of(rollout, move.version(), rollout.subscriberViews(sight)));
+                .map(move -> RolloutView.of(
+                        rollout,
+                        move.version(),
+                        rollout.subscriberViews(sight),
+                        move.version().completeCopies() == 0 && isRecovering(rollout)));
+    }
+
+    /** Whether the fleet is older than the tracker's start or outage, and has not had the time to announce its holdings again. */
+    private boolean isRecovering(Rollout rollout) {
+        Instant now = clock.instant();
+        return rollout.subscribers().stream()
+                .anyMatch(one -> grace.excuses(one.peer().registeredAt(), now));
+    }
+
+    private Rollout readForPage(TagId id, boolean isFirstPage) {
+        Rollout known = isFirstPage ? null : paged.getIfPresent(id);
+        if (known != null && store.isCurrent(known.document())) return known;
+        Rollout rollout = reads.ask(id).orElseThrow(() -> tags.notFound(id));
+        if (rollout.subscribers().size() > Backlog.SMALL_ROLLOUT) paged.put(id, rollout);
+        return rollout;
     }
 
     private List<Optional<Rollout>> readAll(List<TagId> ids) {

@@ -1,128 +1,207 @@
 package dev.fileswarm.tracker.rollout;
 
+import static dev.fileswarm.tracker.rollout.Participant.among;
+import static dev.fileswarm.tracker.rollout.Participant.names;
+
 import dev.fileswarm.tracker.artifact.Strategy;
-import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of a rollout. It has no clock and does no I/O.
+ * The state machine of a rollout. It has no clock and does no I/O. A rollout goes through those of these phases that its
+ * strategy asks for, and is then released:
  *
  * <pre>
- * from      to        when
- * staging   halted    any subscriber has failed
- * staging   canary    somebody is online, and every online subscriber is staged or live; released if there are no canaries
- * canary    halted    a canary has failed
- * canary    released  there is a canary, and all canaries are live
- * halted    haltedIn  a retry
+ * phase     ends when                                                  halts at a failure of
+ * staging   a subscriber is online, and all online ones have staged    any subscriber
+ * canary    there is a canary, and all canaries are live               a canary; with batches, any subscriber
+ * paused    it is promoted                                             the same
+ * rolling   none is switching, and the online subscribers are live     any subscriber, except in a rollback
  * </pre>
  *
  * @param haltedIn the phase that a retry returns to; null unless halted
  * @param attempt the number of retries
  * @param canaries names in lower case
+ * @param batch null if the strategy has no batches
  */
-record RolloutState(Phase phase, @Nullable Phase haltedIn, int attempt, List<String> canaries) {
+record RolloutState(
+        Phase phase,
+        @Nullable Phase haltedIn,
+        int attempt,
+        List<String> canaries,
+        @Nullable Batch batch) {
 
-    /**
-     * A subscriber, as far as it affects the phase.
-     *
-     * @param name in lower case
-     * @param state its last report for this rollout and attempt, whether or not it is online
-     */
-    record Participant(String name, boolean online, SubscriberState state) {
-        boolean is(SubscriberState other) {
-            return state == other;
-        }
-
-        boolean hasVersion() {
-            return is(SubscriberState.STAGED) || is(SubscriberState.LIVE);
-        }
-    }
-
-    static RolloutState start(Strategy strategy) {
-        return new RolloutState(strategy.together() ? Phase.STAGING : afterStaging(strategy), null, 0, List.of());
+    /** The first state of a move. {@code superseded} is the batch of the tag's former rollout, if that had one. */
+    static RolloutState start(Strategy strategy, @Nullable Batch superseded) {
+        Batch batch = strategy.batch() == null
+                ? null
+                : Objects.requireNonNullElse(superseded, Batch.EMPTY).superseded();
+        return new RolloutState(
+                strategy.together() ? Phase.STAGING : afterStaging(strategy), null, 0, List.of(), batch);
     }
 
     /** Makes every transition that is due. Applying it again to the same participants changes nothing. */
-    RolloutState advance(Strategy strategy, List<Participant> participants) {
-        return switch (phase) {
-            case STAGING -> advanceStaging(strategy, participants);
-            case CANARY -> advanceCanary(strategy, participants);
-            case RELEASED, HALTED -> this;
-        };
+    RolloutState advance(Strategy strategy, List<Participant> all) {
+        RolloutState next = withBatch(places -> places.settle(strategy, all)).step(strategy, all);
+        return next.phase == phase ? next : next.advance(strategy, all);
     }
 
-    /** Starts the next attempt, in which earlier failures no longer count, and canaries that are not online are replaced. */
-    RolloutState retry(List<String> online) {
+    /** Starts the next attempt, in which earlier failures no longer count, and offline subscribers lose their places. */
+    RolloutState retry(Set<String> online) {
         List<String> present = canaries.stream().filter(online::contains).toList();
-        return new RolloutState(Objects.requireNonNullElse(haltedIn, phase), null, attempt + 1, present);
+        RolloutState next = new RolloutState(
+                        Objects.requireNonNullElse(haltedIn, phase), null, attempt + 1, present, batch)
+                .withBatch(places -> places.retried(online));
+        return phase == Phase.HALTED ? next.withBatch(places -> places.deferring(List.of())) : next;
+    }
+
+    /** Ends a pause. Changes nothing in any other phase. */
+    RolloutState promote(Strategy strategy) {
+        return phase == Phase.PAUSED ? to(afterPause(strategy)) : this;
     }
 
     boolean maySwitch(String name) {
-        return phase == Phase.RELEASED || (phase == Phase.CANARY && canaries.contains(name));
+        return switch (phase) {
+            case STAGING, HALTED -> false;
+            case CANARY, PAUSED, ROLLING -> admitted().contains(name);
+            case RELEASED -> !deferred().contains(name) || admitted().contains(name);
+        };
     }
 
-    private RolloutState advanceStaging(Strategy strategy, List<Participant> participants) {
-        if (participants.stream().anyMatch(one -> one.is(SubscriberState.FAILED))) return halt();
-        List<Participant> online =
-                participants.stream().filter(Participant::online).toList();
-        boolean isStaged = !online.isEmpty() && online.stream().allMatch(Participant::hasVersion);
-        return isStaged ? to(afterStaging(strategy), canaries).advance(strategy, participants) : this;
+    /** The phase in a subscriber's assignment. An agent that hears of a halt switches to {@code previous} at once. */
+    Phase phaseFor(String name) {
+        return haltedIn != null && deferred().contains(name) ? haltedIn : phase;
     }
 
-    private RolloutState advanceCanary(Strategy strategy, List<Participant> participants) {
-        Set<String> chosen = Set.copyOf(canaries);
-        if (participants.stream().anyMatch(one -> chosen.contains(one.name()) && one.is(SubscriberState.FAILED))) {
-            return halt();
-        }
-        List<Participant> next = chooseCanaries(strategy, participants, chosen);
-        boolean isProven = !next.isEmpty() && next.stream().allMatch(one -> one.is(SubscriberState.LIVE));
-        return to(
-                isProven ? Phase.RELEASED : Phase.CANARY,
-                next.stream().map(Participant::name).sorted().toList());
+    /** The subscribers that have been allowed to switch ahead of the others. */
+    List<String> admitted() {
+        if (batch != null) return batch.switching();
+        return phase == Phase.RELEASED ? List.of() : canaries;
+    }
+
+    /** The subscribers that have to hear of a change within one phase and attempt. Leaving a batch needs no notice. */
+    List<String> reassignedSince(RolloutState former) {
+        Set<String> before = new HashSet<>(former.admitted());
+        Set<String> now = new HashSet<>(admitted());
+        return Stream.concat(now.stream(), batch == null ? before.stream() : Stream.empty())
+                .filter(name -> before.contains(name) != now.contains(name))
+                .toList();
+    }
+
+    /** Whether reports and presence can change who may switch. */
+    boolean isOpen() {
+        return phase.isGated() || (phase == Phase.RELEASED && !deferred().isEmpty());
+    }
+
+    private RolloutState step(Strategy strategy, List<Participant> all) {
+        if (hasStoppingFailure(strategy, all)) return phase.isGated() ? halt(all) : this;
+        return switch (phase) {
+            case STAGING -> isStaged(all) ? to(afterStaging(strategy)) : this;
+            case CANARY -> stepCanaries(strategy, all);
+            case PAUSED -> admit(strategy, all, among(canaries));
+            case ROLLING -> isRolledOut(all) ? release(all) : admit(strategy, all, _ -> true);
+            case RELEASED -> admit(strategy, all, among(deferred()));
+            case HALTED -> this;
+        };
+    }
+
+    private boolean hasStoppingFailure(Strategy strategy, List<Participant> all) {
+        boolean stopsAtAny = strategy.stopsAtAnyFailure();
+        Predicate<Participant> counts = switch (phase) {
+            case STAGING -> _ -> true;
+            case CANARY, PAUSED -> among(canaries).or(_ -> stopsAtAny).or(Participant::inCanaryGroup);
+            case ROLLING -> _ -> stopsAtAny;
+            case RELEASED -> among(deferred()).and(_ -> stopsAtAny);
+            case HALTED -> _ -> false;
+        };
+        return all.stream().filter(one -> one.is(SubscriberState.FAILED)).anyMatch(counts);
+    }
+
+    private static boolean isStaged(List<Participant> all) {
+        List<Participant> expected =
+                all.stream().filter(Participant::isExpected).toList();
+        return !expected.isEmpty() && expected.stream().allMatch(Participant::hasVersion);
+    }
+
+    private RolloutState stepCanaries(Strategy strategy, List<Participant> all) {
+        List<String> chosen = chooseCanaries(strategy, all);
+        RolloutState next = new RolloutState(phase, null, attempt, chosen, batch);
+        boolean isProven =
+                !chosen.isEmpty() && all.stream().filter(among(chosen)).allMatch(one -> one.is(SubscriberState.LIVE));
+        if (!isProven) return next.admit(strategy, all, among(chosen));
+        return next.to(strategy.pause() ? Phase.PAUSED : afterPause(strategy));
     }
 
     /**
-     * Keeps the canaries that are online or have the version, and fills the other places from online subscribers that have not
-     * failed. The version may be why a canary went offline, so replacing that one could take down one machine after another.
+     * Keeps the canaries that are online or may have switched, and adds online subscribers that have not failed. The version may be
+     * why a canary went offline, so replacing that one could take down one machine after another.
      */
-    private static List<Participant> chooseCanaries(
-            Strategy strategy, List<Participant> participants, Set<String> chosen) {
-        List<Participant> kept = participants.stream()
-                .filter(one -> chosen.contains(one.name()) && (one.online() || one.hasVersion()))
+    private List<String> chooseCanaries(Strategy strategy, List<Participant> all) {
+        Predicate<Participant> mayHaveSwitched =
+                batch == null ? Participant::hasVersion : among(admitted()).or(one -> one.is(SubscriberState.LIVE));
+        Predicate<Participant> isSuitable = one -> one.isExpected()
+                && !one.is(SubscriberState.FAILED)
+                && (strategy.canaryGroup() == null || one.inCanaryGroup());
+        List<String> kept = names(all, among(canaries).and(isSuitable.or(mayHaveSwitched)));
+        List<String> candidates = names(all, isSuitable.and(among(canaries).negate()));
+        int available = kept.size() + candidates.size();
+        int wanted = strategy.canaryGroup() != null
+                ? available
+                : Math.max(canaries.size(), strategy.canariesAmong(available));
+        return Stream.concat(kept.stream(), Participant.pick(wanted - kept.size(), candidates).stream())
+                .sorted()
                 .toList();
-        List<Participant> candidates = participants.stream()
-                .filter(one -> !chosen.contains(one.name()) && one.online() && !one.is(SubscriberState.FAILED))
-                .toList();
-        int places = Math.max(chosen.size(), strategy.canariesAmong(kept.size() + candidates.size()));
-        if (places == kept.size()) return kept;
-        Stream<Participant> added = candidates.stream()
-                .map(one -> Map.entry(hash(one.name()), one))
-                .sorted(Map.Entry.comparingByKey())
-                .limit((long) places - kept.size())
-                .map(Map.Entry::getValue);
-        return Stream.concat(kept.stream(), added).toList();
     }
 
-    /** Ranks subscribers alike on every tracker and in every rollout, without favouring similar names. */
-    private static UUID hash(String name) {
-        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    /** A blocked minority does not hold up the release, or one unmounted disk would keep every version from becoming good. */
+    private boolean isRolledOut(List<Participant> all) {
+        List<Participant> remaining = all.stream()
+                .filter(one -> one.isExpected() && !one.state().isOutcome())
+                .toList();
+        long live = all.stream().filter(one -> one.is(SubscriberState.LIVE)).count();
+        return admitted().isEmpty()
+                && remaining.stream().allMatch(Participant::blocked)
+                && remaining.size() < Math.max(1, live);
+    }
+
+    private RolloutState admit(Strategy strategy, List<Participant> all, Predicate<Participant> isEligible) {
+        return withBatch(places -> places.admit(strategy, all, isEligible));
+    }
+
+    private RolloutState release(List<Participant> all) {
+        return to(Phase.RELEASED)
+                .withBatch(places -> places.deferring(names(all, one -> !one.is(SubscriberState.LIVE))));
+    }
+
+    /** After a failure in a pause, the canaries have to become live again. */
+    private RolloutState halt(List<Participant> all) {
+        return new RolloutState(Phase.HALTED, phase == Phase.PAUSED ? Phase.CANARY : phase, attempt, canaries, batch)
+                .withBatch(places -> places.deferring(names(all, Participant::runsThirdVersion)));
     }
 
     private static Phase afterStaging(Strategy strategy) {
-        return strategy.canary() == null ? Phase.RELEASED : Phase.CANARY;
+        return strategy.canary() == null ? afterPause(strategy) : Phase.CANARY;
     }
 
-    private RolloutState to(Phase next, List<String> nextCanaries) {
-        return new RolloutState(next, null, attempt, nextCanaries);
+    private static Phase afterPause(Strategy strategy) {
+        return strategy.batch() == null ? Phase.RELEASED : Phase.ROLLING;
     }
 
-    private RolloutState halt() {
-        return new RolloutState(/* phase= */ Phase.HALTED, /* haltedIn= */ phase, attempt, canaries);
+    private List<String> deferred() {
+        return batch == null ? List.of() : batch.deferred();
+    }
+
+    private RolloutState to(Phase next) {
+        return new RolloutState(next, null, attempt, canaries, batch);
+    }
+
+    private RolloutState withBatch(UnaryOperator<Batch> change) {
+        return batch == null ? this : new RolloutState(phase, haltedIn, attempt, canaries, change.apply(batch));
     }
 }

@@ -2,18 +2,25 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Projections;
 import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.shared.Caches;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
@@ -26,6 +33,12 @@ import org.springframework.stereotype.Repository;
 class RolloutStore implements StoreIndexes {
     static final String ROLLOUTS = "rollouts";
 
+    private static final int MAX_CACHED = 100;
+
+    /** Records with many names. Every request of a subscriber needs one, so it is decoded once for each revision. */
+    private final Cache<String, RolloutDocument> large =
+            Caches.builder().maximumSize(MAX_CACHED).build();
+
     private final MongoOperations mongo;
 
     RolloutStore(MongoOperations mongo) {
@@ -34,19 +47,40 @@ class RolloutStore implements StoreIndexes {
 
     @Override
     public List<On> indexes() {
-        return List.of(StoreIndexes.on(ROLLOUTS, new Index("phase", Sort.Direction.ASC)));
+        return Stream.of("phase", "stuck")
+                .map(field -> StoreIndexes.on(ROLLOUTS, new Index(field, Sort.Direction.ASC)))
+                .toList();
     }
 
     Optional<RolloutDocument> find(TagId id) {
-        return Optional.ofNullable(mongo.findById(id.key(), RolloutDocument.class));
+        return Optional.ofNullable(findAll(List.of(id)).get(id.key()));
     }
 
     /** The records that exist, by {@link TagId#key}. */
     Map<String, RolloutDocument> findAll(Collection<TagId> ids) {
-        if (ids.isEmpty()) return Map.of();
         List<String> keys = ids.stream().map(TagId::key).distinct().toList();
-        return Plain.find(mongo, RolloutDocument.class, Filters.in("_id", keys)).stream()
-                .collect(Collectors.toMap(RolloutDocument::id, Function.identity()));
+        Map<String, RolloutDocument> found = new HashMap<>(large.getAllPresent(keys));
+        found.values().removeIf(cached -> !isCurrent(cached));
+        List<String> missing =
+                keys.stream().filter(key -> !found.containsKey(key)).toList();
+        if (missing.isEmpty()) return found;
+        large.invalidateAll(missing);
+        for (RolloutDocument read : Plain.find(mongo, RolloutDocument.class, Filters.in("_id", missing))) {
+            found.put(read.id(), read);
+            if (read.required().size() > Backlog.SMALL_ROLLOUT) large.put(read.id(), read);
+        }
+        return found;
+    }
+
+    /** Whether the store still has this revision. */
+    boolean isCurrent(RolloutDocument read) {
+        Bson same = Filters.and(
+                Filters.eq("_id", read.id()),
+                Filters.eq("counter", read.counter()),
+                Filters.eq("revision", read.revision()));
+        return Objects.requireNonNull(mongo.execute(
+                ROLLOUTS,
+                all -> all.find(same).projection(Projections.include("_id")).first() != null));
     }
 
     List<TagId> ids() {
@@ -63,14 +97,29 @@ class RolloutStore implements StoreIndexes {
     }
 
     private List<TagId> idsOf(Query query) {
-        query.fields().include("_id");
-        return mongo.find(query, org.bson.Document.class, ROLLOUTS).stream()
-                .map(found -> TagId.parse(found.getString("_id")))
-                .toList();
+        return values(query, "_id", String.class).map(TagId::parse).toList();
+    }
+
+    private <T> Stream<T> values(Query query, String field, Class<T> type) {
+        query.fields().include(field);
+        return mongo.find(query, org.bson.Document.class, ROLLOUTS).stream().map(found -> found.get(field, type));
     }
 
     long countIn(Phase phase) {
         return mongo.count(Query.query(where("phase").is(phase.name())), ROLLOUTS);
+    }
+
+    /** When the oldest rollout in a phase started, among those that have an online subscriber. */
+    Optional<Instant> oldestStartIn(Phase phase) {
+        return values(Query.query(where("phase").is(phase.name()).and("idle").ne(true)), "startedAt", Date.class)
+                .map(Date::toInstant)
+                .min(Comparator.naturalOrder());
+    }
+
+    long countStuckSubscribers() {
+        return values(Query.query(where("stuck").gt(0)), "stuck", Integer.class)
+                .mapToLong(Integer::longValue)
+                .sum();
     }
 
     /** Stores a record. Returns false if the store no longer has what was read. */

@@ -27,16 +27,37 @@ public record RolloutView(
         @Schema(requiredMode = REQUIRED, description = "The version's number.")
         long version,
 
+        @Schema(requiredMode = REQUIRED, description = "The owner or writer that signed the move.")
+        String signer,
+
+        @Schema(requiredMode = REQUIRED, description = "Whether the move is a rollback with a strategy.")
+        boolean rollback,
+
         @Schema(description = "The last good version, as the move signs it. A halt falls back to it.") @Nullable
         Long previous,
 
         @Schema(description = "How many subscribers switch first: N or P%.", example = "10%") @Nullable
         String canary,
 
+        @Schema(description = "The group whose subscribers switch first. It overrides `canary`.") @Nullable
+        String canaryGroup,
+
+        @Schema(requiredMode = REQUIRED, description = "Whether it waits for a promotion after the canaries.")
+        boolean pause,
+
+        @Schema(description = "How many subscribers may be switching at once: N or P%.") @Nullable
+        String batch,
+
+        @Schema(description = "What `batch` amounts to with the subscribers that are online.") @Nullable
+        Integer batchSize,
+
         @Schema(requiredMode = REQUIRED, description = "Whether all stage the version before any switches.")
         boolean together,
 
         @Schema(requiredMode = REQUIRED) Phase phase,
+
+        @Schema(description = "The phase that a retry of a halted rollout returns to.") @Nullable
+        Phase haltedIn,
 
         @Schema(requiredMode = REQUIRED, description = "The number of retries.")
         int attempt,
@@ -49,8 +70,25 @@ public record RolloutView(
         @Schema(requiredMode = REQUIRED, description = "Online peers that hold all of the version.")
         int completeCopies,
 
+        @Schema(description = "True if `completeCopies` is 0, but holders may be reconnecting after an outage.")
+        @Nullable
+        Boolean recovering,
+
         @Schema(requiredMode = REQUIRED) int subscribers,
         @Schema(requiredMode = REQUIRED) Counts counts,
+
+        @Schema(requiredMode = REQUIRED, description = "Subscribers whose turn has come, and that have no outcome yet.")
+        int switching,
+
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "Switching subscribers that are offline. Each keeps its place until a retry.")
+        int stuck,
+
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "Subscribers that left the rollout while they had a place in the batch.")
+        int lost,
 
         @Schema(requiredMode = REQUIRED, description = "Subscribers that were online at the start and are not live.")
         int pending,
@@ -101,29 +139,44 @@ public record RolloutView(
         }
     }
 
-    static RolloutView of(Rollout rollout, VersionView version, List<SubscriberView> subscribers) {
+    static RolloutView of(Rollout rollout, VersionView version, List<SubscriberView> subscribers, boolean recovering) {
         RolloutDocument document = rollout.document();
         Strategy strategy = rollout.tag().strategy();
         Counts counts = Counts.of(subscribers);
         int pending = (int) subscribers.stream()
                 .filter(one -> one.required() && one.state() != SubscriberState.LIVE)
                 .count();
+        int online = (int) subscribers.stream().filter(SubscriberView::online).count();
+        List<SubscriberView> switching =
+                subscribers.stream().filter(SubscriberView::switching).toList();
+        Batch batch = document.batch();
         return new RolloutView(
                 version.owner(),
                 version.name(),
                 rollout.tag().id().name(),
                 document.counter(),
                 version.number(),
+                rollout.tag().move().attributes().getOrDefault("writer", version.owner()),
+                strategy.rollback(),
                 strategy.previous(),
                 strategy.canary(),
+                strategy.canaryGroup(),
+                strategy.pause(),
+                strategy.batch(),
+                batch == null ? null : strategy.batchAmong(online),
                 strategy.together(),
                 document.phase(),
+                document.haltedIn(),
                 document.attempt(),
                 document.startedAt(),
                 version.size(),
                 version.completeCopies(),
+                recovering ? Boolean.TRUE : null,
                 subscribers.size(),
                 counts,
+                switching.size(),
+                (int) switching.stream().filter(one -> !one.online()).count(),
+                batch == null ? 0 : batch.lost(),
                 pending,
                 Status.of(document.phase(), counts, pending));
     }

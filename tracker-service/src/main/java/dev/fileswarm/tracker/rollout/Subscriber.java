@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Sight;
 import org.jspecify.annotations.Nullable;
@@ -8,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * A peer whose subscriptions cover a tag.
  *
  * @param stored its last report about the tag; null if it has sent none
+ * @param excused whether it may only be offline because the tracker was
  */
-record Subscriber(PeerInfo peer, @Nullable ReportDocument stored) {
+record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excused) {
     /** The name in lower case. */
     String key() {
         return peer.name().key();
@@ -24,10 +26,36 @@ record Subscriber(PeerInfo peer, @Nullable ReportDocument stored) {
         return isUnconfirmed ? Report.waiting(rollout, report.liveVersion()) : report;
     }
 
+    Participant participantIn(RolloutDocument rollout, Strategy strategy, long version) {
+        Report report = reportIn(rollout);
+        Long runs = report.liveVersion();
+        boolean blocked = report.state() == SubscriberState.WAITING
+                && report.reason() != null
+                && report.attempt() == rollout.attempt();
+        return new Participant(
+                key(),
+                presence(),
+                report.state(),
+                blocked,
+                strategy.canaryGroup() != null && peer.groups().contains(strategy.canaryGroup()),
+                runs != null && runs != version && !runs.equals(strategy.previous()));
+    }
+
+    /** Whether it is an ephemeral member whose lease has ended. Its failure in this attempt still counts. */
+    boolean hasVanishedFrom(RolloutDocument rollout) {
+        return peer.vanished() && !excused && reportIn(rollout).state() != SubscriberState.FAILED;
+    }
+
+    private Participant.Presence presence() {
+        if (peer.online()) return Participant.Presence.ONLINE;
+        return excused ? Participant.Presence.EXCUSED : Participant.Presence.OFFLINE;
+    }
+
     /** A subscriber that has blocked the reader looks offline, and its later reports are withheld. */
     Subscriber seenWith(Sight sight) {
         if (!sight.isHidden(peer)) return this;
         PeerInfo seen = sight.see(peer);
-        return new Subscriber(seen, stored == null || stored.updatedAt().isAfter(seen.lastSeenAt()) ? null : stored);
+        return new Subscriber(
+                seen, stored == null || stored.updatedAt().isAfter(seen.lastSeenAt()) ? null : stored, excused);
     }
 }

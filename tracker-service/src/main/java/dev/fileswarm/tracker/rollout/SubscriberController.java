@@ -69,11 +69,16 @@ class SubscriberController {
                     @RequestParam(required = false)
                     @Nullable
                     String name,
+            @Parameter(description = "A group of the subscriber, in lower case.")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String group,
             @Parameter(description = RolloutController.AFTER) @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         if (name != null) ArtifactId.requireValidName(name);
-        return subscriptions.list(new Subscriptions.Filter(peer, owner, name), after, limit, blocks.sightOf(caller));
+        return subscriptions.list(
+                new Subscriptions.Filter(peer, owner, name, group), after, limit, blocks.sightOf(caller));
     }
 
     @Operation(

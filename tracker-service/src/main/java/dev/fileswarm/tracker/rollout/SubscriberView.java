@@ -26,6 +26,11 @@ record SubscriberView(
 
         @Schema(requiredMode = REQUIRED) boolean canary,
 
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "Whether its turn has come, as a canary or in a batch, and it has no outcome yet.")
+        boolean switching,
+
         @Schema(description = "The version that it runs, which may be an earlier one.") @Nullable
         Long liveVersion,
 
@@ -42,7 +47,7 @@ record SubscriberView(
         @Schema(description = "When its report last changed.") @Nullable
         Instant updatedAt) {
 
-    static SubscriberView of(Subscriber subscriber, Report report, boolean required, boolean canary) {
+    static SubscriberView of(Subscriber subscriber, Report report, boolean required, boolean canary, boolean admitted) {
         boolean online = subscriber.peer().online();
         ReportDocument stored = subscriber.stored();
         return new SubscriberView(
@@ -51,6 +56,7 @@ record SubscriberView(
                 online,
                 required,
                 canary,
+                admitted && !report.state().isOutcome(),
                 report.liveVersion(),
                 report.bytesDone(),
                 report.bytesTotal(),

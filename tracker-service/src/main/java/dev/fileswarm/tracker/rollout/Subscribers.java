@@ -2,7 +2,10 @@ package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.peer.OutageGrace;
 import dev.fileswarm.tracker.peer.Peers;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +20,15 @@ class Subscribers {
     private final SubscriptionStore subscriptions;
     private final ReportStore reports;
     private final Peers peers;
+    private final OutageGrace grace;
+    private final Clock clock;
 
-    Subscribers(SubscriptionStore subscriptions, ReportStore reports, Peers peers) {
+    Subscribers(SubscriptionStore subscriptions, ReportStore reports, Peers peers, OutageGrace grace, Clock clock) {
         this.subscriptions = subscriptions;
         this.reports = reports;
         this.peers = peers;
+        this.grace = grace;
+        this.clock = clock;
     }
 
     /** The tag's subscribers, by name. */
@@ -30,10 +37,13 @@ class Subscribers {
         if (members.isEmpty()) return List.of();
         Map<String, ReportDocument> reported =
                 reports.about(tag).stream().collect(Collectors.toMap(ReportDocument::member, Function.identity()));
+        Instant now = clock.instant();
         return peers.recallAll(members.stream().map(Membership::nameIn).toList()).values().stream()
                 .filter(peer -> members.contains(Membership.of(peer).text()))
-                .map(peer ->
-                        new Subscriber(peer, reported.get(Membership.of(peer).text())))
+                .map(peer -> new Subscriber(
+                        peer,
+                        reported.get(Membership.of(peer).text()),
+                        !peer.online() && grace.excuses(peer.lastSeenAt(), now)))
                 .sorted(Comparator.comparing(Subscriber::key))
                 .toList();
     }

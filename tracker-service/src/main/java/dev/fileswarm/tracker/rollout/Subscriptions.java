@@ -37,7 +37,13 @@ class Subscriptions {
     record Filter(
             @Nullable PeerName peer,
             @Nullable PeerName owner,
-            @Nullable String name) {
+            @Nullable String name,
+            @Nullable String group) {
+        boolean matches(PeerInfo subscriber) {
+            return !subscriber.vanished()
+                    && (group == null || subscriber.groups().contains(group));
+        }
+
         boolean matches(Subscription subscription) {
             return (owner == null || owner.equals(subscription.owner()))
                     && (name == null || subscription.name() == null || name.equals(subscription.name()));
@@ -83,6 +89,7 @@ class Subscriptions {
         List<Listed> listed = sets.stream()
                 .flatMap(set -> Stream.ofNullable(known.get(set.peer()))
                         .filter(peer -> Membership.of(peer).text().equals(set.member()))
+                        .filter(filter::matches)
                         .flatMap(peer -> set.subscriptions().stream().map(one -> new Listed(sight.see(peer), one))))
                 .filter(one ->
                         filter.matches(one.subscription()) && one.position().compareTo(previous) > 0)

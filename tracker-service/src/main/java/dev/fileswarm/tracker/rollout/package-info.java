@@ -6,7 +6,7 @@
  *
  * <p>Never changes a tag or checks a signature, and knows nothing of event streams.
  */
-@ApplicationModule(allowedDependencies = {"shared", "problem", "limit", "store", "peer", "artifact"})
+@ApplicationModule(allowedDependencies = {"shared", "problem", "limit", "store", "audit", "peer", "artifact"})
 @NullMarked
 package dev.fileswarm.tracker.rollout;
 

@@ -73,6 +73,7 @@ class ContractExamplesTest {
             new Step("listRolloutSubscribers", "stranger", 200),
             new Step("listTagMoves", "stranger", 200),
             new Step("retryRollout", "ann", 200),
+            new Step("promoteRollout", "ann", 200),
             new Step("removeTag", "ann", 204),
             new Step("removeVersion", "ann", 204),
             new Step("removeArtifact", "operator", 204),

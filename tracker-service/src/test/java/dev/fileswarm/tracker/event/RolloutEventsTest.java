@@ -58,6 +58,24 @@ class RolloutEventsTest {
     }
 
     @Test
+    void only_the_admitted_subscriber_hears_of_its_turn() {
+        try (EventClient admitted = listen(web, "");
+                EventClient other = listen(subscriber("other"), "")) {
+            TestRollout rollout = TestRollout.start(ann, MODEL, 1, Map.of("canary", "2", "batch", "1"));
+            other.await("assignment", event -> true);
+
+            rollout.report(web, "staged");
+            admitted.await("assignment", event -> event.text("maySwitch").equals("true"));
+
+            rollout.report(web, "failed");
+            other.await("assignment", event -> event.text("phase").equals("halted"));
+            assertThat(other.all("assignment"))
+                    .map(event -> event.text("phase"))
+                    .containsExactly("canary", "halted");
+        }
+    }
+
+    @Test
     void a_resumed_stream_gets_the_assignment_that_it_missed() {
         String cursor;
         try (EventClient client = listen(web, "")) {

@@ -70,6 +70,19 @@ class RolloutAfterOutageTest {
         }
     }
 
+    @Test
+    void a_version_without_copies_may_still_have_holders_after_an_outage() {
+        try (TestTracker tracker = TestTracker.borrow()) {
+            subscriber(tracker, "first", "ann/data:latest");
+            TestRollout rollout = TestRollout.start(TestPeer.registered(tracker.api(), "ann"), "data", 1, Map.of());
+
+            tracker.clock().advance(Duration.ofMinutes(1));
+
+            assertThat(RolloutFixture.show(rollout.read().json(), "completeCopies", "recovering"))
+                    .isEqualTo("0 true");
+        }
+    }
+
     private static TestPeer subscriber(TestTracker tracker, String name, String reference) {
         TestPeer peer = TestPeer.registered(tracker.api(), name);
         TestRollout.subscribe(peer, reference).is(204);

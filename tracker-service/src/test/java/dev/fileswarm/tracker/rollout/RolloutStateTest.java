@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.artifact.Strategy;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,11 +46,11 @@ class RolloutStateTest {
             String subscribers,
             Phase to,
             String canaries) {
-        Strategy strategy = new Strategy(canary, together, null);
-        List<RolloutState.Participant> participants =
+        Strategy strategy = strategy(canary, together);
+        List<Participant> participants =
                 words(subscribers).stream().map(RolloutStateTest::participant).toList();
 
-        RolloutState next = new RolloutState(from, null, 0, words(chosen)).advance(strategy, participants);
+        RolloutState next = new RolloutState(from, null, 0, words(chosen), null).advance(strategy, participants);
 
         assertThat(next.phase()).isEqualTo(to);
         assertThat(next.canaries()).isEqualTo(words(canaries));
@@ -59,8 +60,7 @@ class RolloutStateTest {
     @ParameterizedTest
     @CsvSource({"false, , RELEASED", "false, 1, CANARY", "true, , STAGING", "true, 1, STAGING"})
     void starts_at_the_first_gate(boolean together, String canary, Phase first) {
-        assertThat(RolloutState.start(new Strategy(canary, together, null)).phase())
-                .isEqualTo(first);
+        assertThat(RolloutState.start(strategy(canary, together), null).phase()).isEqualTo(first);
     }
 
     @ParameterizedTest
@@ -71,7 +71,7 @@ class RolloutStateTest {
 
     @Test
     void the_same_subscribers_go_first_each_time() {
-        List<RolloutState.Participant> fleet = fleet(50);
+        List<Participant> fleet = fleet(50);
 
         assertThat(canaries("3", fleet.reversed())).isEqualTo(canaries("3", fleet));
         assertThat(canaries("10", fleet)).containsAll(canaries("3", fleet));
@@ -80,28 +80,34 @@ class RolloutStateTest {
     @ParameterizedTest
     @CsvSource({"STAGING", "CANARY"})
     void a_retry_returns_to_the_phase_that_halted(Phase gate) {
-        RolloutState halted = new RolloutState(gate, null, 0, List.of("a"))
-                .advance(new Strategy("1", true, null), List.of(participant("a=failed")));
+        RolloutState halted = new RolloutState(gate, null, 0, List.of("a"), null)
+                .advance(strategy("1", true), List.of(participant("a=failed")));
 
         assertThat(halted.maySwitch("a")).isFalse();
-        assertThat(halted.retry(List.of("a", "b"))).isEqualTo(new RolloutState(gate, null, 1, List.of("a")));
-        assertThat(halted.retry(List.of("b")).canaries()).isEmpty();
+        assertThat(halted.retry(Set.of("a", "b"))).isEqualTo(new RolloutState(gate, null, 1, List.of("a"), null));
+        assertThat(halted.retry(Set.of("b")).canaries()).isEmpty();
     }
 
-    private static List<String> canaries(String canary, List<RolloutState.Participant> fleet) {
-        Strategy strategy = new Strategy(canary, false, null);
-        return RolloutState.start(strategy).advance(strategy, fleet).canaries();
+    private static List<String> canaries(String canary, List<Participant> fleet) {
+        Strategy strategy = strategy(canary, false);
+        return RolloutState.start(strategy, null).advance(strategy, fleet).canaries();
     }
 
-    private static List<RolloutState.Participant> fleet(int size) {
+    private static List<Participant> fleet(int size) {
         return IntStream.range(0, size)
                 .mapToObj(i -> participant("web" + i + "=waiting"))
                 .toList();
     }
 
-    private static RolloutState.Participant participant(String text) {
+    private static Participant participant(String text) {
         String[] parts = text.replace("-", "").split("=", 2);
-        return new RolloutState.Participant(parts[0], !text.startsWith("-"), SubscriberState.parse(parts[1]));
+        Participant.Presence presence =
+                text.startsWith("-") ? Participant.Presence.OFFLINE : Participant.Presence.ONLINE;
+        return new Participant(parts[0], presence, SubscriberState.parse(parts[1]), false, false, false);
+    }
+
+    private static Strategy strategy(String canary, boolean together) {
+        return new Strategy(canary, null, false, null, together, null, false);
     }
 
     private static List<String> words(String text) {

@@ -239,7 +239,18 @@ class RolloutsTest extends RolloutFixture {
                 .compareAndSet(
                         null,
                         new RolloutDocument(
-                                removedTag, 1, 0, Instant.EPOCH, List.of(), Phase.RELEASED, null, 0, List.of(), null));
+                                removedTag,
+                                1,
+                                0,
+                                Instant.EPOCH,
+                                List.of(),
+                                Phase.RELEASED,
+                                null,
+                                0,
+                                List.of(),
+                                null,
+                                null,
+                                null));
         assertThat(rollout.read().text("subscribers")).isEqualTo("1");
 
         tracker().bean(RolloutSweeper.class).clean();

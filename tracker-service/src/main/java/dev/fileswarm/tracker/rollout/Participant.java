@@ -1,0 +1,72 @@
+package dev.fileswarm.tracker.rollout;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * A subscriber, as far as it affects a rollout.
+ *
+ * @param name in lower case
+ * @param state its last report for this rollout and attempt, whether or not it is online
+ * @param blocked whether it is waiting and has said for what, such as a source or its disk
+ * @param runsThirdVersion whether it runs a version other than the move's and its {@code previous}
+ */
+record Participant(
+        String name,
+        Presence presence,
+        SubscriberState state,
+        boolean blocked,
+        boolean inCanaryGroup,
+        boolean runsThirdVersion) {
+
+    enum Presence {
+        ONLINE,
+        /** Offline, but it has not had the time to reconnect since the tracker's start or outage. */
+        EXCUSED,
+        OFFLINE
+    }
+
+    boolean isOnline() {
+        return presence == Presence.ONLINE;
+    }
+
+    /** Whether a gate waits for it. Otherwise the first subscriber to return after an outage would pass the gate alone. */
+    boolean isExpected() {
+        return presence != Presence.OFFLINE;
+    }
+
+    boolean is(SubscriberState other) {
+        return state == other;
+    }
+
+    boolean hasVersion() {
+        return is(SubscriberState.STAGED) || is(SubscriberState.LIVE);
+    }
+
+    /** The names of those that meet a condition, sorted. */
+    static List<String> names(List<Participant> all, Predicate<Participant> condition) {
+        return all.stream().filter(condition).map(Participant::name).sorted().toList();
+    }
+
+    static Predicate<Participant> among(Collection<String> names) {
+        Set<String> set = new HashSet<>(names);
+        return one -> set.contains(one.name());
+    }
+
+    /** The first few in an order that is the same on every tracker and in every rollout, and does not favour similar names. */
+    static List<String> pick(int count, List<String> names) {
+        if (count <= 0) return List.of();
+        return names.stream()
+                .map(name -> Map.entry(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)), name))
+                .sorted(Map.Entry.comparingByKey())
+                .limit(count)
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+}

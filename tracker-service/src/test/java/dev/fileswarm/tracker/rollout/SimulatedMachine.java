@@ -1,0 +1,92 @@
+package dev.fileswarm.tracker.rollout;
+
+/** A subscriber in {@link RolloutSimulationTest}. Like an agent, it hears its assignment late and reports late. */
+final class SimulatedMachine {
+    record Assignment(int move, int attempt, boolean maySwitch) {}
+
+    private record Status(int move, int attempt, SubscriberState state) {}
+
+    final String name;
+    final boolean inCanaryGroup;
+    boolean online = true;
+
+    /** Whether the rollout has stopped waiting for its hook, by a retry or a new move while it was offline. */
+    boolean writtenOff;
+
+    private Assignment heard = new Assignment(0, 0, false);
+    private Status actual = new Status(0, 0, SubscriberState.LIVE);
+    private Status reported = actual;
+    private int liveMove;
+
+    /** The assignment whose hook is running; null if none is. */
+    private Assignment hook;
+
+    SimulatedMachine(String name, boolean inCanaryGroup) {
+        this.name = name;
+        this.inCanaryGroup = inCanaryGroup;
+    }
+
+    void hear(Assignment next) {
+        boolean isNewTry = next.move() != heard.move() || next.attempt() != heard.attempt();
+        heard = next;
+        if (isNewTry) show(SubscriberState.WAITING);
+    }
+
+    void report() {
+        reported = actual;
+    }
+
+    /** Takes the next step, in which a download or a hook fails if {@code fails} is set. */
+    void work(boolean fails) {
+        if (hook != null) {
+            endHook(fails);
+            return;
+        }
+        switch (actual.state()) {
+            case WAITING -> show(liveMove == heard.move() ? SubscriberState.LIVE : SubscriberState.DOWNLOADING);
+            case DOWNLOADING -> show(fails ? SubscriberState.FAILED : SubscriberState.STAGED);
+            case STAGED -> {
+                writtenOff = false;
+                if (heard.maySwitch()) hook = heard;
+            }
+            case LIVE, FAILED, OFFLINE -> {}
+        }
+    }
+
+    /** A crash. The agent forgets its turn, and resumes its hook when it returns. */
+    void vanish() {
+        online = false;
+        heard = new Assignment(heard.move(), heard.attempt(), false);
+    }
+
+    boolean isSwitching() {
+        return hook != null;
+    }
+
+    boolean runs(int move) {
+        return liveMove == move;
+    }
+
+    /** What the tracker knows. */
+    Participant participantIn(int move, int attempt) {
+        boolean isOutdated = reported.move() != move || (reported.state().isOutcome() && reported.attempt() != attempt);
+        return new Participant(
+                name,
+                online ? Participant.Presence.ONLINE : Participant.Presence.OFFLINE,
+                isOutdated ? SubscriberState.WAITING : reported.state(),
+                false,
+                inCanaryGroup,
+                false);
+    }
+
+    private void endHook(boolean fails) {
+        if (!fails) liveMove = hook.move();
+        if (hook.move() == heard.move() && hook.attempt() == heard.attempt())
+            show(fails ? SubscriberState.FAILED : SubscriberState.LIVE);
+        hook = null;
+    }
+
+    private void show(SubscriberState state) {
+        actual = new Status(heard.move(), heard.attempt(), state);
+    }
+}
