@@ -273,7 +273,7 @@ class ArchitectureTest {
             topic("download", "tree", "shell", "download.job", "store", "transfer"),
             topic("search", "tree", "shell", "people"),
             topic("people", "shell"),
-            topic("hub", "hub", "tree"),
+            topic("hub", "cli.command.rollout", "hub", "tree"),
             topic("subscribe", "subscription"),
             topic("help"),
             topic("service", "hub"),

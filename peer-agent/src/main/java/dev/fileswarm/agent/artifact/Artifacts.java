@@ -11,6 +11,7 @@ import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ArtifactWriter;
+import dev.fileswarm.agent.service.OldVersion;
 import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.ResolvedVersion;
@@ -82,10 +83,10 @@ public final class Artifacts {
         this.resolver = new Resolver(client, phases, verifiers, keys, history);
     }
 
-    /** Fails unless this peer is the target's owner or writer. Lets a push fail before it reads a large folder. */
+    /** Fails unless this peer may push to the target with its strategy. Lets a push fail before it reads a large folder. */
     public void requireWritable(PushTarget target) throws AgentException, IOException {
         Reference reference = withOwner(target.reference());
-        explaining(reference, () -> access(reference));
+        explaining(reference, () -> access(reference, target.tag(), target.strategy()));
     }
 
     /**
@@ -122,6 +123,7 @@ public final class Artifacts {
     /** Like {@link #tag}, with a strategy. It replaces another strategy for the same version until that is released. */
     public synchronized TagChange startRollout(Reference reference, Reference.Tag tag, Strategy strategy)
             throws AgentException, IOException {
+        requireWritable(new PushTarget(reference.owner(), reference.name(), tag, strategy));
         return move(withOwner(reference), new Publisher.Move(tag, strategy));
     }
 
@@ -137,13 +139,22 @@ public final class Artifacts {
         });
     }
 
-    /** Moves a tag back to its last good version. */
-    public synchronized TagChange rollBack(Reference artifact, Reference.Tag tag, Strategy strategy)
+    /** Moves a tag back to its last good version, in batches of the same size. With {@code further}, also after a rollback. */
+    public synchronized TagChange rollBack(Reference artifact, Reference.Tag tag, Strategy strategy, boolean further)
             throws AgentException, IOException {
         Reference reference = withOwner(artifact).withSelector(tag);
-        Reference.Version target = explaining(
-                reference, () -> goodVersions.rollbackTarget(resolver.move(ownerOf(reference), reference.name(), tag)));
-        return move(reference.withSelector(target), Publisher.Move.back(tag, strategy));
+        SignedTag current = explaining(reference, () -> resolver.move(ownerOf(reference), reference.name(), tag));
+        Reference.Version target = explaining(reference, () -> goodVersions.rollbackTarget(current, further));
+        requireWritable(new PushTarget(reference.owner(), reference.name(), tag, strategy));
+        return move(
+                reference.withSelector(target),
+                Publisher.Move.back(tag, strategy.keepingBatchOf(current.attributes())));
+    }
+
+    /** The versions of one of this peer's artifacts, except the {@code keep} newest. */
+    public List<OldVersion> oldVersions(Reference artifact, int keep) throws AgentException, IOException {
+        Reference own = own(artifact, "remove versions of");
+        return explaining(own, () -> new OldVersions(tracker).of(self, own.name(), keep));
     }
 
     /** Removes a tag from one of this peer's artifacts, and returns the version that it pointed to. */
@@ -275,6 +286,13 @@ public final class Artifacts {
             SignedVersion version = resolver.target(artifact.owner(), artifact.name(), source.selector());
             return publisher.tag(artifact, version, move);
         });
+    }
+
+    private WriteAccess access(Reference artifact, Reference.Tag tag, Strategy strategy)
+            throws AgentException, IOException {
+        WriteAccess access = access(artifact);
+        new StrategyCheck(tracker).require(strategy, access, tag);
+        return access;
     }
 
     private WriteAccess access(Reference artifact) throws AgentException, IOException {

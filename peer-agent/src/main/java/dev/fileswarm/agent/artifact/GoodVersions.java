@@ -33,10 +33,11 @@ final class GoodVersions {
         return firstValid(current, history(current).goodVersions());
     }
 
-    /** The version that a rollback of {@code current} goes to. */
-    Reference.Version rollbackTarget(SignedTag current) throws AgentException, IOException {
+    /** The version that a rollback of {@code current} goes to. Only {@code further} goes on after a rollback. */
+    Reference.Version rollbackTarget(SignedTag current, boolean further) throws AgentException, IOException {
         TagHistory history = history(current);
-        return firstValid(current, history.rollbackTargets()).orElseThrow(() -> noTarget(current, history));
+        return firstValid(current, further ? history.furtherTargets() : history.rollbackTargets())
+                .orElseThrow(() -> noTarget(current, history, further));
     }
 
     private TagHistory history(SignedTag move) throws TrackerException {
@@ -74,16 +75,21 @@ final class GoodVersions {
         return new Reference(move.version().owner(), move.version().name(), new Reference.Tag(move.name()));
     }
 
-    private static AgentException noTarget(SignedTag current, TagHistory history) {
+    private static AgentException noTarget(SignedTag current, TagHistory history, boolean further) {
         Reference tag = referenceOf(current);
-        String state = history.endsWithRollback()
+        String goFurther = further || history.furtherTargets().isEmpty()
+                ? ""
+                : "go back to v" + history.furtherTargets().getFirst().number() + ": fileswarm rollback "
+                        + ShellWord.of(tag) + " --further; or ";
+        String state = history.endsWithRollback() && !further
                 ? " is already back at v" + current.version().number()
                 : " is v" + current.version().number() + " and has no earlier good version to go back to";
         return new AgentException(
                 AgentException.Kind.FAILED,
                 "no-previous-version",
                 tag + state,
-                "name a version: fileswarm rollout start " + ShellWord.of(tag.withSelector(Reference.Tag.LATEST))
-                        + ":VERSION" + (tag.selector().equals(Reference.Tag.LATEST) ? "" : " --tag " + current.name()));
+                goFurther + "name a version: fileswarm rollout start "
+                        + ShellWord.of(tag.withSelector(Reference.Tag.LATEST)) + ":VERSION"
+                        + (tag.selector().equals(Reference.Tag.LATEST) ? "" : " --tag " + current.name()));
     }
 }

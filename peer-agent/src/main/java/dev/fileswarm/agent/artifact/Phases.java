@@ -11,7 +11,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 /** Finds out how far the rollout of a move is. Asks the tracker only if the move has a strategy. Thread-safe. */
 final class Phases {
     enum Phase {
-        /** Staging, or waiting for the canaries. */
+        /** Not every subscriber may switch yet. */
         GATED,
         RELEASED,
         HALTED,

@@ -197,10 +197,11 @@ final class Publisher {
 
         private Map<String, String> attributesOfMoveTo(SignedVersion version) throws IOException {
             Strategy strategy = Objects.requireNonNullElse(wanted.strategy(), Strategy.NONE);
-            Map<String, String> attributes = new HashMap<>(strategy.attributes());
+            Map<String, String> attributes =
+                    new HashMap<>(wanted.isRollback() ? strategy.attributesOfRollback() : strategy.attributes());
+            if (wanted.isRollback() && !attributes.isEmpty()) attributes.put(SignedTag.ROLLBACK, "true");
             // Agents of earlier releases roll back to `previous`, so a rollback signs it only where a halt needs it.
-            if (wanted.isRollback() && strategy.equals(Strategy.NONE)) return attributes;
-            if (wanted.isRollback()) attributes.put(SignedTag.ROLLBACK, "true");
+            if (wanted.isRollback() && !strategy.hasGate()) return attributes;
             if (current.isEmpty() || isOutdated(current.get())) return attributes;
             goodVersions
                     .previousAfter(current.get())

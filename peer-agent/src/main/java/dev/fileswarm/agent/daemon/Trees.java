@@ -16,8 +16,10 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchEstimate;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.OldVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.ResolvedVersion;
 import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.TagChange;
@@ -82,9 +84,23 @@ record Trees(
     }
 
     @Override
-    public TagChange rollBack(RolloutRequest request) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(
-                () -> artifacts.rollBack(parse(request.reference()), parseTag(request.tag()), request.strategy()));
+    public void checkRollout(RolloutRequest request) throws AgentException, IOException {
+        Reference artifact = parse(request.reference());
+        artifacts.requireWritable(
+                new PushTarget(artifact.owner(), artifact.name(), parseTag(request.tag()), request.strategy()));
+    }
+
+    @Override
+    public TagChange rollBack(RolloutRequest request, boolean further)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() ->
+                artifacts.rollBack(parse(request.reference()), parseTag(request.tag()), request.strategy(), further));
+    }
+
+    @Override
+    public List<OldVersion> oldVersions(String artifact, int keep)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.oldVersions(parse(artifact), keep));
     }
 
     @Override

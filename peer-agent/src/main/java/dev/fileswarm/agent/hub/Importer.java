@@ -1,12 +1,15 @@
 package dev.fileswarm.agent.hub;
 
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.RolloutRequest;
+import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreePaths;
@@ -57,9 +60,11 @@ public final class Importer {
     }
 
     /** Imports the files that the filter selects. After a failure, another call resumes the download. */
-    public ImportReport run(HubSource source, PathFilter filter)
+    public ImportReport run(HubSource source, PathFilter filter, Strategy strategy)
             throws AgentException, IOException, InterruptedException {
         HubRepository repository = source.repository();
+        trees.checkRollout(new RolloutRequest(
+                repository.artifactName().toString(), source.tag().name(), strategy));
         try (ImportFolder folder = ImportFolder.lock(importsFolder, repository)) {
             EarlierImports earlier = EarlierImports.find(trees, storeFolder, self + "/" + repository.artifactName());
             String commit = resolve(source);
@@ -69,9 +74,9 @@ public final class Importer {
 
             if (same.isPresent() && selection.included().stream().allMatch(same.get()::has)) {
                 ArtifactVersion version = same.get().version();
-                trees.tag(version.reference(), source.tag().name(), /* allowEmpty= */ true);
+                TagChange change = move(source.tag().name(), version, strategy);
                 folder.delete();
-                return selection.report(version, /* created= */ false, commit, 0);
+                return selection.report(version, /* created= */ false, change.counter(), commit, 0);
             }
 
             Provenance provenance =
@@ -80,11 +85,11 @@ public final class Importer {
                     .into(folder, earlier.likeliestFor(repository, commit));
             if (provenance.isPartial()) OmittedFiles.write(folder.path(), selection.omitted());
             requirePushable(folder.path(), selection.included());
-            PushReport pushed = push(source, provenance, folder.path());
+            PushReport pushed = push(source, provenance, folder.path(), strategy);
             if (pushed.warning() != null) listener.warn(pushed.warning());
             folder.delete();
-            if (same.isPresent()) supersede(same.get().version(), pushed.version());
-            return selection.report(pushed.version(), pushed.created(), commit, receivedBytes);
+            if (same.isPresent()) supersede(same.get().version(), pushed.version(), strategy);
+            return selection.report(pushed.version(), pushed.created(), pushed.counter(), commit, receivedBytes);
         }
     }
 
@@ -122,7 +127,7 @@ public final class Importer {
         }
     }
 
-    private PushReport push(HubSource source, Provenance provenance, Path folder)
+    private PushReport push(HubSource source, Provenance provenance, Path folder, Strategy strategy)
             throws AgentException, IOException, InterruptedException {
         PushRequest request = new PushRequest(
                 folder.toString(),
@@ -133,15 +138,26 @@ public final class Importer {
                 /* snapshot= */ true,
                 /* rehash= */ false,
                 provenance.attributes(),
-                /* move= */ true);
+                /* move= */ true,
+                strategy,
+                /* allowEmpty= */ false);
         return trees.push(request, listener);
     }
 
-    private void supersede(ArtifactVersion smaller, ArtifactVersion larger)
+    /** Without a strategy, a rollout of the same version stays as it is. */
+    private TagChange move(String tag, ArtifactVersion version, Strategy strategy)
+            throws AgentException, IOException, InterruptedException {
+        if (strategy.equals(Strategy.NONE)) return trees.tag(version.reference(), tag, /* allowEmpty= */ true);
+        return trees.startRollout(new RolloutRequest(version.reference(), tag, strategy), /* allowEmpty= */ true);
+    }
+
+    /** The other tags keep only the batch size, because they have other subscribers and no command waits for them. */
+    private void supersede(ArtifactVersion smaller, ArtifactVersion larger, Strategy strategy)
             throws AgentException, IOException, InterruptedException {
         if (smaller.number() == larger.number()) return;
         for (ArtifactTag tag : trees.tags(smaller.reference())) {
-            if (tag.version() == smaller.number()) trees.tag(larger.reference(), tag.name(), /* allowEmpty= */ true);
+            if (tag.version() == smaller.number())
+                move(tag.name(), larger, Strategy.NONE.keepingBatchOf(strategy.attributes()));
         }
         listener.note("v" + larger.number() + " has all files of v" + smaller.number()
                 + "; to free that version's space: fileswarm rm " + smaller.reference());

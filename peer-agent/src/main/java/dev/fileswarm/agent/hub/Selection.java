@@ -37,7 +37,7 @@ record Selection(List<HubFile> included, List<HubFile> omitted) {
                                 + TreePaths.quote(files.getLast().path()));
     }
 
-    ImportReport report(ArtifactVersion version, boolean created, String commit, long receivedBytes) {
-        return new ImportReport(version, created, commit, included.size(), omitted.size(), receivedBytes);
+    ImportReport report(ArtifactVersion version, boolean created, long counter, String commit, long receivedBytes) {
+        return new ImportReport(version, created, counter, commit, included.size(), omitted.size(), receivedBytes);
     }
 }

@@ -10,7 +10,11 @@ import java.util.function.Consumer;
 final class Poller {
     private static final long MIN_INTERVAL_MILLIS = 100;
     private static final long MAX_INTERVAL_MILLIS = 2_000;
+
+    /** A read costs the tracker a pass over all subscribers. */
     private static final long MILLIS_PER_SUBSCRIBER = 2;
+
+    private static final long MAX_FLEET_INTERVAL_MILLIS = 10_000;
 
     /** The interval grows with the wait, and delays the result by at most this fraction of it. */
     private static final long ELAPSED_PER_INTERVAL = 50;
@@ -51,8 +55,8 @@ final class Poller {
     }
 
     static long intervalMillis(Duration elapsed, int subscribers) {
-        long wanted = Math.max(elapsed.toMillis() / ELAPSED_PER_INTERVAL, subscribers * MILLIS_PER_SUBSCRIBER);
-        return Math.clamp(wanted, MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS);
+        long byAge = Math.clamp(elapsed.toMillis() / ELAPSED_PER_INTERVAL, MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS);
+        return Math.clamp(subscribers * MILLIS_PER_SUBSCRIBER, byAge, MAX_FLEET_INTERVAL_MILLIS);
     }
 
     Duration elapsed() {

@@ -1,9 +1,12 @@
 package dev.fileswarm.agent.rollout;
 
+import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutsService;
+import dev.fileswarm.agent.service.RolloutsService.WatchListener;
 import dev.fileswarm.agent.service.SourceProblem;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.service.WatchRequest;
@@ -85,6 +88,16 @@ public final class Rollouts implements RolloutsService {
                         .orElse(0);
         return snapshot.in(RolloutSnapshot.State.FAILED).stream()
                 .anyMatch(subscriber -> subscriber.liveVersion() != null && subscriber.liveVersion() > newest);
+    }
+
+    /** Whether the holders of a tag's version may still be reconnecting to the tracker; false if it cannot tell now. */
+    public boolean isRecovering(PeerName owner, ArtifactName name, Reference.Tag tag) throws IOException {
+        try {
+            return tracker.read(client -> client.rollouts().rollout(owner, name, tag))
+                    .recovering();
+        } catch (TrackerException e) {
+            return false;
+        }
     }
 
     /** The rollouts of the artifact's other tags that have subscribers; empty if the tracker cannot tell now. */

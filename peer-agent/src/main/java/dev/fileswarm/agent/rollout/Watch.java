@@ -2,6 +2,7 @@ package dev.fileswarm.agent.rollout;
 
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.Requirement;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
 import dev.fileswarm.agent.service.RolloutsService.WatchListener;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Follows one rollout until its goal is reached. Not thread-safe. */
@@ -80,7 +81,7 @@ final class Watch {
             if (rollout.counter() > request.counter()) return new WatchResult.Superseded(rollout);
             RolloutSnapshot snapshot = show(rollout).orElse(null);
             if (snapshot == null) continue;
-            if (rollout.complete() && missing(snapshot).isEmpty()) {
+            if (isReached(snapshot)) {
                 listener.live(snapshot);
                 return new WatchResult.Reached();
             }
@@ -125,19 +126,46 @@ final class Watch {
         listener.unsubscribed(new RolloutSnapshot(rollout, List.of()), rollouts.otherTags(rollout.reference()));
     }
 
+    private boolean isReached(RolloutSnapshot snapshot) {
+        Rollout rollout = snapshot.rollout();
+        if (rollout.complete() && missing(snapshot).isEmpty()) return true;
+        if (rollout.failed() || !snapshot.in(State.FAILED).isEmpty()) return false;
+        return switch (request.requirement()) {
+            case Requirement.Online _, Requirement.All _ -> false;
+            case Requirement.Canaries _ ->
+                (rollout.paused() || rollout.rolling() || rollout.released())
+                        && isLiveOn(100, snapshot, Subscriber::canary);
+            case Requirement.Share share -> isLiveOn(share.percent(), snapshot, this::wasOnline);
+        };
+    }
+
+    private static boolean isLiveOn(int percent, RolloutSnapshot snapshot, Predicate<Subscriber> counts) {
+        long live = snapshot.in(State.LIVE).stream().filter(counts).count();
+        return live > 0
+                && 100 * live
+                        >= percent
+                                * snapshot.subscribers().stream().filter(counts).count();
+    }
+
+    private boolean wasOnline(Subscriber subscriber) {
+        return subscriber.required() || onlineAtStart.contains(subscriber.peer());
+    }
+
     /** The subscribers that have to be live and are not. */
     private List<Subscriber> missing(RolloutSnapshot snapshot) {
         return snapshot.subscribers().stream()
                 .filter(subscriber -> State.of(subscriber) != State.LIVE)
-                .filter(subscriber ->
-                        request.includesOffline() || subscriber.required() || onlineAtStart.contains(subscriber.peer()))
+                .filter(subscriber -> request.requirement() instanceof Requirement.All || wasOnline(subscriber))
                 .toList();
     }
 
-    /** Whether every online subscriber is live or has failed. */
+    /** Whether every online subscriber is live, has failed, or is held back until a person acts. */
     private static boolean isSettled(RolloutSnapshot snapshot) {
-        return Stream.of(State.WAITING, State.DOWNLOADING, State.STAGED)
-                .allMatch(state -> snapshot.in(state).isEmpty());
+        Rollout rollout = snapshot.rollout();
+        boolean holdsStaged = rollout.paused() || (rollout.batch() != null && !rollout.rollback());
+        return snapshot.in(State.WAITING).isEmpty()
+                && snapshot.in(State.DOWNLOADING).isEmpty()
+                && snapshot.in(State.STAGED).stream().allMatch(subscriber -> holdsStaged && !subscriber.switching());
     }
 
     /** Whether no subscriber downloads, and every one that lacks the version has said that it cannot go on. */
@@ -153,7 +181,8 @@ final class Watch {
      * subscribers may already have the files that are missing.
      */
     private Optional<WatchResult> checkSource(RolloutSnapshot snapshot) {
-        boolean hasCopy = snapshot.rollout().completeCopies() > 0;
+        boolean hasCopy =
+                snapshot.rollout().completeCopies() > 0 || snapshot.rollout().recovering();
         Optional<SourceProblem> own = source.problemWith(version).filter(problem -> !hasCopy || problem.hidesCopies());
         if (own.isPresent()) {
             boolean isHopeless = isStalled(snapshot)

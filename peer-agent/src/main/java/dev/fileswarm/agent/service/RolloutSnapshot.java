@@ -17,6 +17,7 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
     private static final int MAX_NAMED = 10;
 
     private static final Comparator<Subscriber> BY_URGENCY = Comparator.comparing(State::of)
+            .thenComparing(subscriber -> !subscriber.switching())
             .thenComparing(subscriber -> !subscriber.canary())
             .thenComparing(Subscriber::peer);
 
@@ -49,6 +50,11 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
                 .toList();
     }
 
+    /** The subscribers that went offline while they were switching. */
+    public List<Subscriber> stuck() {
+        return in(State.OFFLINE).stream().filter(Subscriber::switching).toList();
+    }
+
     public List<Subscriber> byUrgency() {
         return subscribers.stream().sorted(BY_URGENCY).toList();
     }
@@ -72,6 +78,7 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
         String phase = switch (rollout.phase()) {
             case "staging" -> "staging everywhere";
             case "canary" -> "canaries first";
+            case "rolling" -> "in batches of " + rollout.batch();
             default -> rollout.phase();
         };
         String live = subscribers.isEmpty()

@@ -29,8 +29,15 @@ public interface TreesService {
     TagChange startRollout(RolloutRequest request, boolean allowEmpty)
             throws AgentException, IOException, InterruptedException;
 
-    /** Moves a tag back to the version that it had before its last move. */
-    TagChange rollBack(RolloutRequest request) throws AgentException, IOException, InterruptedException;
+    /** Fails if this peer may not move the tag with the strategy. Changes nothing, and the artifact need not exist. */
+    void checkRollout(RolloutRequest request) throws AgentException, IOException, InterruptedException;
+
+    /** Moves a tag back to its last good version. With {@code further}, also if its last move was a rollback. */
+    TagChange rollBack(RolloutRequest request, boolean further)
+            throws AgentException, IOException, InterruptedException;
+
+    /** Returns the versions of one of this peer's artifacts, except the {@code keep} newest. */
+    List<OldVersion> oldVersions(String artifact, int keep) throws AgentException, IOException, InterruptedException;
 
     /** Returns the current and the removed writers of an artifact. Without an owner, it is this peer's. */
     List<ArtifactWriter> writers(String artifact) throws AgentException, IOException, InterruptedException;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param tag such as {@code anna/model:stable}
  * @param counter identifies the move; a later move of the tag has a higher one
  * @param live whether to wait until the subscribers run the version
- * @param includesOffline whether that includes the subscribers that were offline at the start
+ * @param requirement which subscribers that means
  * @param copies how many other machines must hold the version; 0 for none
  * @param self the machine whose own copy does not count; null for a home without a name
  * @param needsSource whether to give up when the subscribers wait for a version that no online machine holds
@@ -20,7 +20,7 @@ public record WatchRequest(
         long version,
         long counter,
         boolean live,
-        boolean includesOffline,
+        Requirement requirement,
         int copies,
         @Nullable String self,
         boolean needsSource,

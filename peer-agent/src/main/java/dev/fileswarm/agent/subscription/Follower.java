@@ -211,18 +211,23 @@ final class Follower {
             Activation activation = new Activation(folder, subscription, hook);
             activation.resume();
             failure = folder.state().failure();
-            ArtifactVersion version =
-                    goal.isHalted() && !folder.isLive(goal.version()) ? goal.fallback() : goal.version();
+            // A pause can last for days, so a new machine starts with the version that the others run.
+            boolean startsInPause = !goal.isHalted()
+                    && goal.fallback() != null
+                    && SubscribedFolder.linkedVersion(path).isEmpty();
+            boolean fallsBack = startsInPause || (goal.isHalted() && !folder.isLive(goal.version()));
+            ArtifactVersion version = fallsBack ? goal.fallback() : goal.version();
             if (showsFailure(goal) || version == null || folder.isLive(version)) return Optional.empty();
 
             Changes left = versions.stage(version, goal.versionNumbers(), downloaderOf(version));
             countReceived(goal, versions.wireBytes());
             if (!left.isEmpty()) return Optional.of(Reasons.missing(left, version.number()));
-            if (status.isNewest(goal) && (goal.maySwitch() || goal.isHalted())) {
+            if (status.isNewest(goal) && (goal.maySwitch() || fallsBack)) {
                 versions.seal(folder.state()
                         .find(version.number())
                         .orElseThrow()); // modes may have changed since it was staged
                 activate(version, goal, activation, folder);
+                if (startsInPause) status.reconsider();
             }
         } catch (AgentException | IOException e) {
             if (isEnding(e) || context.known().hasLostState(subscription)) throw e;

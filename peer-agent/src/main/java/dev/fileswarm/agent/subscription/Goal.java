@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An assignment whose signatures have been verified.
  *
  * @param counter with {@code attempt}, identifies the try; a failure holds until one of them changes
- * @param fallback the signed previous version while the rollout is halted; otherwise null
+ * @param fallback the signed previous version while the rollout is halted or paused; otherwise null
  */
 record Goal(
         ArtifactVersion version,
@@ -25,7 +25,10 @@ record Goal(
 
     /** Whether the version should be downloaded now. */
     boolean needs(ArtifactVersion candidate) {
-        ArtifactVersion needed = isHalted ? fallback : version;
+        return isSame(fallback, candidate) || (!isHalted && isSame(version, candidate));
+    }
+
+    private static boolean isSame(@Nullable ArtifactVersion needed, ArtifactVersion candidate) {
         return needed != null
                 && needed.number() == candidate.number()
                 && needed.tree().equals(candidate.tree());

@@ -161,7 +161,8 @@ final class TrackerSync {
 
     private Goal goal(Assignment assignment, ArtifactVersion version, Reference tag) throws IOException {
         boolean isHalted = assignment.halted();
-        Optional<Reference.Version> previous = isHalted ? assignment.move().previous() : Optional.empty();
+        Optional<Reference.Version> previous =
+                isHalted || assignment.paused() ? assignment.move().previous() : Optional.empty();
         ArtifactVersion fallback =
                 previous.isEmpty() ? null : resolve(new Reference(tag.owner(), tag.name(), previous.get()));
         return new Goal(

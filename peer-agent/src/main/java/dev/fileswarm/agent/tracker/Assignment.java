@@ -21,6 +21,10 @@ public record Assignment(SignedTag move, String phase, int attempt, boolean mayS
         return phase.equals("halted");
     }
 
+    public boolean paused() {
+        return phase.equals("paused");
+    }
+
     /** The tag that it is about. */
     public Reference reference() {
         return new Reference(move.version().owner(), move.version().name(), new Reference.Tag(move.name()));

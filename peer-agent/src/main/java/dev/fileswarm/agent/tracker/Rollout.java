@@ -14,9 +14,11 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  *
  * @param counter the move's counter, which identifies the rollout
  * @param previous the last good version, as the move signs it; null for none
- * @param phase {@code staging}, {@code canary}, {@code released} or {@code halted}
+ * @param phase {@code staging}, {@code canary}, {@code paused}, {@code rolling}, {@code released} or {@code halted}
  * @param attempt the number of retries
  * @param completeCopies online peers that hold the whole version
+ * @param recovering whether holders of the version may still be reconnecting after the tracker's start or outage
+ * @param lost subscribers that left the rollout while they were switching
  * @param pending subscribers that were online at the start and are not live
  * @param status {@code running}, {@code complete} or {@code failed}
  */
@@ -28,15 +30,22 @@ public record Rollout(
         long counter,
         long version,
         @Nullable Long previous,
+        @Nullable String signer,
+        boolean rollback,
         @Nullable String canary,
+        @Nullable String canaryGroup,
+        boolean pause,
+        @Nullable String batch,
         boolean together,
         String phase,
         int attempt,
         Instant startedAt,
         long size,
         int completeCopies,
+        boolean recovering,
         int subscribers,
         Counts counts,
+        int lost,
         int pending,
         String status) {
     /** The number of subscribers in each state. */
@@ -54,6 +63,24 @@ public record Rollout(
 
     public boolean halted() {
         return phase.equals("halted");
+    }
+
+    public boolean paused() {
+        return phase.equals("paused");
+    }
+
+    public boolean rolling() {
+        return phase.equals("rolling");
+    }
+
+    /** The canaries as {@code --canary} names them; null for none. */
+    public @Nullable String canaries() {
+        return canaryGroup == null ? canary : "@" + canaryGroup;
+    }
+
+    /** One word for people: the phase until the release, and then the status. */
+    public String state() {
+        return released() ? status : phase;
     }
 
     public boolean released() {

@@ -9,15 +9,18 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 
-/** Reads and retries rollouts at the tracker. Thread-safe. Calls block. */
+/** Reads, promotes and retries rollouts at the tracker. Thread-safe. Calls block. */
 @NullMarked
 public final class RolloutClient {
     private static final JavaType ROLLOUT = Json.type(Rollout.class);
     private static final JavaType ROLLOUTS = Json.type(Page.class, Rollout.class);
     private static final JavaType MOVES = Json.type(Page.class, TagHistory.Move.class);
     private static final JavaType SUBSCRIBERS = Json.type(Page.class, Subscriber.class);
+    private static final JavaType SUBSCRIPTIONS = Json.type(Page.class, Subscription.class);
 
     private final TrackerClient tracker;
+
+    private record Subscription(String tag) {}
 
     RolloutClient(TrackerClient tracker) {
         this.tracker = tracker;
@@ -55,12 +58,41 @@ public final class RolloutClient {
         Rollout rollout = rollout(owner, name, tag);
         String outcome = rollout.counter() == move.counter() && rollout.good() ? TagHistory.Move.GOOD : "unfinished";
         return new TagHistory(List.of(new TagHistory.Move(
-                move.counter(), move.version().number(), move.attributes(), move.signature(), outcome, false)));
+                move.counter(),
+                move.version().number(),
+                move.attributes(),
+                move.signature(),
+                outcome,
+                false,
+                rollout.startedAt(),
+                rollout.phase(),
+                rollout.subscribers(),
+                rollout.counts().live(),
+                rollout.counts().failed())));
     }
 
     /** Makes failed subscribers try again, and resumes a halted rollout. */
     public Rollout retry(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
         return tracker.post(path(owner, name, tag) + "/retry", Map.of(), ROLLOUT);
+    }
+
+    /** Ends a pause. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
+    public Rollout promote(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
+        return tracker.post(path(owner, name, tag) + "/promote", Map.of(), ROLLOUT);
+    }
+
+    /** Whether a machine of the group follows the tag, which need not exist. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
+    public boolean hasSubscriberIn(String group, PeerName owner, ArtifactName name, Reference.Tag tag)
+            throws TrackerException {
+        List<Subscription> subscriptions = Page.all(after -> tracker.get(
+                new Query("/subscriptions")
+                        .with("owner", owner)
+                        .with("name", name)
+                        .with("group", group)
+                        .with("after", after)
+                        .with("limit", Page.MAX_LIMIT),
+                SUBSCRIPTIONS));
+        return subscriptions.stream().anyMatch(subscription -> tag.name().equals(subscription.tag()));
     }
 
     private static String path(PeerName owner, ArtifactName name, Reference.Tag tag) {

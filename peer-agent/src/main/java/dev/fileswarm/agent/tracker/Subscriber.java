@@ -12,6 +12,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  *
  * @param state {@code offline}, {@code waiting}, {@code downloading}, {@code staged}, {@code live} or {@code failed}
  * @param required whether the subscriber was online when the rollout started
+ * @param switching whether its turn has come, and it is neither live nor failed yet
  * @param liveVersion the version that the subscriber runs; null for none
  * @param bytesReceived the part of the version that came over the network
  * @param reason why the subscriber waits or has failed; untrusted text that may have several lines
@@ -23,6 +24,7 @@ public record Subscriber(
         boolean online,
         boolean required,
         boolean canary,
+        boolean switching,
         @Nullable Long liveVersion,
         @Nullable Long bytesDone,
         @Nullable Long bytesTotal,

@@ -1,11 +1,13 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.model.Reference;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A tag's recent moves as the tracker reports them, and the good versions that follow from them. A move is good if it was
@@ -20,6 +22,7 @@ public record TagHistory(List<Move> moves) {
      *
      * @param outcome {@code good}, {@code failed} or {@code unfinished}; not signed
      * @param removed whether the version has been removed since
+     * @param phase the last phase of its rollout
      */
     public record Move(
             long counter,
@@ -27,8 +30,14 @@ public record TagHistory(List<Move> moves) {
             Map<String, String> attributes,
             String signature,
             String outcome,
-            boolean removed) {
+            boolean removed,
+            @Nullable Instant startedAt,
+            @Nullable String phase,
+            int subscribers,
+            int live,
+            int failed) {
         static final String GOOD = "good";
+        private static final String FAILED = "failed";
 
         public Move {
             Required.field("attributes", attributes);
@@ -61,24 +70,45 @@ public record TagHistory(List<Move> moves) {
         return isBack || endsWithRollback() ? List.of() : earlier;
     }
 
-    /** Only a rollback with a strategy is marked. Any other returns to an earlier version and signs no {@code previous}. */
-    public boolean endsWithRollback() {
-        Move current = moves.getFirst();
-        if (current.previous().isPresent()) return current.attributes().containsKey(SignedTag.ROLLBACK);
-        return moves.stream()
-                .skip(1)
-                .anyMatch(move ->
-                        move.version() == current.version() || move.previous().equals(Optional.of(current.version())));
+    /** The candidates for a rollback that may follow another one, newest first. */
+    public List<GoodVersion> furtherTargets() {
+        return goodVersionsFrom(1).stream()
+                .filter(good -> good.number() != moves.getFirst().version())
+                .toList();
     }
 
-    /** The oldest move's {@code previous} stands for the moves that the tracker does not have. */
+    public boolean endsWithRollback() {
+        return isRollback(moves.getFirst());
+    }
+
+    /** Only a rollback with a strategy is marked. Any other returns to an earlier version and signs no {@code previous}. */
+    public boolean isRollback(Move move) {
+        if (move.attributes().containsKey(SignedTag.ROLLBACK)) return true;
+        return move.previous().isEmpty()
+                && moves.stream()
+                        .filter(earlier -> earlier.counter() < move.counter())
+                        .anyMatch(earlier -> earlier.version() == move.version()
+                                || earlier.previous().equals(Optional.of(move.version())));
+    }
+
+    /**
+     * Skips the moves that a rollback has undone. A failed rollback undoes nothing, unless it is the move to go back from. The oldest
+     * move's {@code previous} stands for the moves that the tracker does not have.
+     */
     private List<GoodVersion> goodVersionsFrom(int first) {
         List<GoodVersion> good = new ArrayList<>();
-        for (Move move : moves.subList(first, moves.size())) {
-            if (move.outcome().equals(Move.GOOD) && !move.removed()) good.add(new GoodVersion(move.version(), move));
+        Long returnedTo = null;
+        for (int i = 0; i < moves.size(); i++) {
+            Move move = moves.get(i);
+            if (returnedTo != null && returnedTo != move.version()) continue;
+            boolean undoes = isRollback(move) && (i < first || !move.outcome().equals(Move.FAILED));
+            returnedTo = undoes ? Long.valueOf(move.version()) : null;
+            if (i >= first && move.outcome().equals(Move.GOOD) && !move.removed())
+                good.add(new GoodVersion(move.version(), move));
         }
         Move oldest = moves.getLast();
-        oldest.previous().ifPresent(number -> good.add(new GoodVersion(number, oldest)));
+        if (returnedTo == null || oldest.previous().equals(Optional.of(returnedTo)))
+            oldest.previous().ifPresent(number -> good.add(new GoodVersion(number, oldest)));
         return good;
     }
 }

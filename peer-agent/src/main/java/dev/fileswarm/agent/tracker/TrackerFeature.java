@@ -10,6 +10,9 @@ public enum TrackerFeature {
     /** Registering and signing in take the agent's version. */
     AGENT_VERSION("agent-version"),
 
+    /** Rollouts obey the attributes {@code batch}, {@code canary-group} and {@code pause}, and can be promoted. */
+    ROLLOUT_BATCHES("rollout-batches"),
+
     /** A subscriber's report takes the highest version number that it has verified. */
     HIGHEST_VERSION("highest-version");
 

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,11 +115,46 @@ class MovesTest {
     void aRollbackWithAStrategyCanHaltAndIsNotUndoneByRepeatingIt() throws Exception {
         push(2, Strategy.NONE);
 
-        anna.rollBack(MODEL, LATEST, CANARY);
+        anna.rollBack(MODEL, LATEST, CANARY, false);
 
         assertThat(signed()).isEqualTo(Map.of("canary", "10%", "previous", "2", "rollback", "true"));
         assertThat(assertFails(Kind.FAILED, "no-previous-version", this::rollBack))
                 .hasMessage("anna/model is already back at v1");
+    }
+
+    @Test
+    void theFirstBatchIsTheCanariesAndARollbackKeepsOnlyTheBatchSize() throws Exception {
+        push(2, new Strategy(null, false, "25%", true));
+        assertThat(signed()).isEqualTo(Map.of("canary", "25%", "batch", "25%", "pause", "true", "previous", "1"));
+
+        assertThat(rollBack()).isOne();
+
+        assertThat(signed()).isEqualTo(Map.of("batch", "25%", "rollback", "true"));
+        assertFails(Kind.FAILED, "no-previous-version", this::rollBack);
+    }
+
+    @Test
+    void aPushDuringARollbackDoesNotFallBackToTheAbandonedVersion() throws Exception {
+        push(2, new Strategy(null, false, "1", false));
+        rollBack();
+        phase("rolling");
+
+        push(3, CANARY);
+
+        assertThat(signed()).containsEntry("previous", "1");
+    }
+
+    @Test
+    void goingFurtherBackSkipsWhatFailedOrWasRolledBack() throws Exception {
+        pushWithOutcome(2, "failed");
+        push(3, Strategy.NONE);
+        push(4, Strategy.NONE);
+        rollBack();
+        push(5, Strategy.NONE);
+        push(6, Strategy.NONE);
+
+        assertThat(List.of(goFurther(), goFurther(), goFurther())).containsExactly(5L, 3L, 1L);
+        assertFails(Kind.FAILED, "no-previous-version", this::goFurther);
     }
 
     @Test
@@ -229,7 +265,11 @@ class MovesTest {
     }
 
     private long rollBack() throws AgentException, IOException {
-        return anna.rollBack(MODEL, LATEST, Strategy.NONE).version().number();
+        return anna.rollBack(MODEL, LATEST, Strategy.NONE, false).version().number();
+    }
+
+    private long goFurther() throws AgentException, IOException {
+        return anna.rollBack(MODEL, LATEST, Strategy.NONE, true).version().number();
     }
 
     private void phase(String phase) {

@@ -59,7 +59,8 @@ class WritersTest {
         assertThat(push(ci, 1).version().reference()).isEqualTo("anna/model:v1");
         assertThat(push(anna, 1).moved()).isFalse();
         push(anna, 2);
-        assertThat(ci.rollBack(MODEL, Reference.Tag.LATEST, Strategy.NONE).moved())
+        assertThat(ci.rollBack(MODEL, Reference.Tag.LATEST, Strategy.NONE, false)
+                        .moved())
                 .isTrue();
         ci.tag(Reference.parse("anna/model:v2"), new Reference.Tag("stable"));
 

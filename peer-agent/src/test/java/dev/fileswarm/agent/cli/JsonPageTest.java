@@ -120,6 +120,9 @@ class JsonPageTest {
             check(anna, "rollout", "start", "model:beta", "--tag", "latest", "--canary", "1", "--wait");
             check(anna, "rollout", "status", "model");
             check(anna, "rollout", "retry", "model");
+            check(anna, "rollout", "history", "model");
+            check(anna, "rollout", "list");
+            check(anna, "rm", "model", "--keep", "1", "--dry-run");
             check(anna, "push", model.toString(), "--wait");
             check(anna, "writers", "model", "add", "ben");
             check(anna, "writers", "model");

@@ -18,6 +18,7 @@ public final class ScriptedRollouts {
     private final Deque<Step> script = new ArrayDeque<>();
     private Step step = Step.of("released");
     private int attempt;
+    private boolean recovering;
     private boolean keepsHistory = true;
 
     /** The state of each tag that the list of rollouts has. */
@@ -47,8 +48,15 @@ public final class ScriptedRollouts {
 
     /** Replaces the script. Its last step lasts. */
     public synchronized void play(Step... steps) {
+        recovering = false;
         script.clear();
         script.addAll(List.of(steps));
+    }
+
+    /** Like {@link #play}, at a tracker that has just been restarted. */
+    public synchronized void playAfterRestart(Step... steps) {
+        play(steps);
+        recovering = true;
     }
 
     public synchronized boolean isPlayed() {
@@ -119,6 +127,7 @@ public final class ScriptedRollouts {
         rollout.putAll(
                 Map.of("counter", move.counter(), "version", move.version().number(), "attempt", attempt));
         rollout.putAll(Map.of("phase", step.phase(), "subscribers", subscribers.size(), "counts", counts));
+        rollout.put("recovering", recovering);
         rollout.put("completeCopies", move.version().completeCopies());
         move.previous().ifPresent(previous -> rollout.put("previous", previous.number()));
         rollout.put("status", counts.get("failed") > 0 ? "failed" : isComplete ? "complete" : "running");

@@ -1,6 +1,11 @@
 package dev.fileswarm.agent.cli.command.hub;
 
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.rollout.Goal;
+import dev.fileswarm.agent.cli.command.rollout.RolloutId;
+import dev.fileswarm.agent.cli.command.rollout.RolloutWatch;
+import dev.fileswarm.agent.cli.command.rollout.StrategyOptions;
+import dev.fileswarm.agent.cli.command.rollout.WaitOptions;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -14,6 +19,7 @@ import dev.fileswarm.agent.hub.ImportReport;
 import dev.fileswarm.agent.hub.Importer;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -54,17 +60,30 @@ public final class ImportCommand extends Command {
     @Mixin
     PathPatterns patterns = new PathPatterns();
 
+    @Mixin
+    StrategyOptions strategyOptions = new StrategyOptions();
+
+    @Mixin
+    WaitOptions waiting = new WaitOptions();
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         HubSource source = parseSource();
         PathFilter filter = patterns.filter();
+        Strategy strategy = strategyOptions.strategy();
+        Goal goal = waiting.goal();
         PeerName self = member().requireName();
         try (HubClient hub = new HubClient(surroundings().environment(), output()::note)) {
             Importer importer = new Importer(
                     hub, agent().trees(), self, home().importsFolder(), home().storeFolder(), new Reporter(output()));
-            ImportReport report = DiskProblems.explaining(() -> importer.run(source, filter));
+            ImportReport report = DiskProblems.explaining(() -> importer.run(source, filter, strategy));
             output().progress("");
-            print(source, report);
+            Map<String, Object> fields = print(source, report);
+            RolloutId rollout = RolloutId.of(report.version(), source.tag(), report.counter());
+            if (!strategy.equals(Strategy.NONE) && !goal.waits())
+                output().note("follow the rollout: " + rollout.watchCommand());
+            fields.putAll(RolloutWatch.await(invocation(), rollout, goal));
+            output().result(fields);
         }
         return ExitStatus.OK;
     }
@@ -77,7 +96,8 @@ public final class ImportCommand extends Command {
         }
     }
 
-    private void print(HubSource source, ImportReport report) {
+    /** Returns the fields of the JSON result. */
+    private Map<String, Object> print(HubSource source, ImportReport report) {
         ArtifactVersion version = report.version();
         String files = Count.of((long) report.files() + report.omittedFiles(), "file");
         output().line((report.created() ? "imported " : "unchanged ") + version.reference() + "  "
@@ -97,7 +117,7 @@ public final class ImportCommand extends Command {
         fields.put("omitted", report.omittedFiles());
         fields.put("size", version.size());
         fields.put("bytesDownloaded", report.receivedBytes());
-        output().result(fields);
+        return fields;
     }
 
     private static final class Reporter implements ImportListener {

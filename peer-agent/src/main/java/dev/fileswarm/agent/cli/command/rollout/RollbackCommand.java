@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.TagChange;
 import java.io.IOException;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Moves a tag back to its last good version. */
@@ -20,15 +21,20 @@ import picocli.CommandLine.Parameters;
             "",
             "That is the newest earlier version that was released and became live on more",
             "subscribers than it failed on. Repeating the command changes nothing.",
-            "Machines that have kept it download nothing. To go back further, use rollout start.",
+            "Machines that have kept it download nothing. The rollback keeps the batch size of",
+            "the rollout that it ends; --batch 100%% switches all machines at once.",
             "",
             "Examples:",
             "  fileswarm rollback model --wait",
+            "  fileswarm rollback model --further",
             "  fileswarm rollback anna/model:stable"
         })
 public final class RollbackCommand extends Command {
     @Parameters(index = "0", paramLabel = "REF", description = "The tag: [OWNER/]NAME[:TAG].")
     String name = "";
+
+    @Option(names = "--further", description = "After a rollback, go back to the good version before that.")
+    boolean further;
 
     @Mixin
     StrategyOptions strategy = new StrategyOptions();
@@ -42,7 +48,7 @@ public final class RollbackCommand extends Command {
         Reference.Tag tag = TagMoves.tagOf(reference);
         Goal goal = waiting.goal().needingSource();
         RolloutRequest request = new RolloutRequest(reference.toString(), tag.name(), strategy.strategy());
-        TagChange change = agent().trees().rollBack(request);
+        TagChange change = agent().trees().rollBack(request, further);
         TagMoves.follow(invocation(), "rolling back to", change, tag, goal);
         return ExitStatus.OK;
     }

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.access.Member;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.model.Strategy;
@@ -12,6 +13,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.RolloutSnapshot;
+import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
@@ -25,18 +27,23 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Starts, shows and retries rollouts. */
+/** Starts, shows, promotes and retries rollouts. */
 @CommandLine.Command(
         name = "rollout",
-        description = "Roll a version out to subscribers, or show or retry a rollout",
+        description = "Roll a version out to subscribers, or show or steer rollouts",
         footer = {
             "",
             "start moves a tag to an existing version, and supersedes the tag's running",
             "rollout. retry makes failed subscribers try again, and resumes a halted rollout.",
+            "promote continues a paused one. list shows the rollouts that have subscribers,",
+            "and history a tag's recent moves.",
             "",
             "Examples:",
             "  fileswarm rollout start model:v7 --canary 10%% --wait",
             "  fileswarm rollout start model:beta --tag stable --together",
+            "  fileswarm rollout start model:v7 --canary @staging --pause --batch 10%%",
+            "  fileswarm rollout promote model --wait",
+            "  fileswarm rollout list",
             "  fileswarm rollout status anna/model --watch",
             "  fileswarm rollout retry model --wait"
         })
@@ -44,7 +51,10 @@ public final class RolloutCommand extends Command {
     enum Action {
         START,
         STATUS,
-        RETRY;
+        RETRY,
+        PROMOTE,
+        LIST,
+        HISTORY;
 
         /** The spelling in help, completion and errors. */
         @Override
@@ -53,15 +63,17 @@ public final class RolloutCommand extends Command {
         }
     }
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "start, status or retry.")
+    @Parameters(index = "0", paramLabel = "ACTION", description = "start, status, retry, promote, list or history.")
     Action action = Action.STATUS;
 
     @Parameters(
             index = "1",
+            arity = "0..1",
             paramLabel = "REF",
-            description =
-                    "For start, the version: [OWNER/]NAME[:VERSION or :TAG]. Otherwise the tag: [OWNER/]NAME[:TAG].")
-    String name = "";
+            description = "For start, the version: [OWNER/]NAME[:VERSION or :TAG]. For list, optionally an artifact."
+                    + " Otherwise the tag: [OWNER/]NAME[:TAG].")
+    @Nullable
+    String name;
 
     @Option(
             names = "--tag",
@@ -89,24 +101,53 @@ public final class RolloutCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        Reference reference = ArtifactLookup.parse(name);
+
         waiting.live |= watch;
         Goal goal = waiting.goal();
         if (action != Action.START && (movedTag != null || !strategy.strategy().equals(Strategy.NONE))) {
             throw CommandFailure.usage(
-                    "--tag, --canary and --together are only for rollout start",
-                    "leave them out, and name a tag as " + reference.name() + ":TAG");
+                    "--batch, --pause, --tag, --canary and --together are only for rollout start",
+                    "leave them out, and name a tag as NAME:TAG");
         }
         if (allowEmpty && action != Action.START)
             throw CommandFailure.usage("--allow-empty is only for rollout start", "leave it out");
         if (all && (action != Action.STATUS || goal.waits()))
             throw CommandFailure.usage("--all is only for rollout status without waiting", "leave it out");
+        if (goal.waits() && (action == Action.LIST || action == Action.HISTORY))
+            throw CommandFailure.usage(
+                    "rollout " + action + " does not wait",
+                    "follow one rollout: fileswarm rollout status NAME --watch");
         switch (action) {
-            case START -> start(reference, goal);
-            case STATUS -> status(reference, goal);
-            case RETRY -> retry(reference, goal);
+            case START -> start(reference(), goal);
+            case STATUS -> status(reference(), goal);
+            case RETRY -> retry(reference(), goal);
+            case PROMOTE -> promote(reference(), goal);
+            case LIST -> list();
+            case HISTORY -> history(reference());
         }
         return ExitStatus.OK;
+    }
+
+    private Reference reference() {
+        if (name != null) return ArtifactLookup.parse(name);
+        throw CommandFailure.usage(
+                "rollout " + action + " needs REF, such as anna/model", "list the rollouts: fileswarm rollout list");
+    }
+
+    private void list() throws IOException, AgentException, InterruptedException {
+        PeerName owner = name == null ? null : new ArtifactLookup(invocation()).ownerOf(reference());
+        ArtifactName artifact = name == null ? null : reference().name();
+        RolloutLists.print(
+                output(),
+                member().read(tracker ->
+                        Page.all(after -> tracker.rollouts().list(owner, artifact, after, Page.MAX_LIMIT))));
+    }
+
+    private void history(Reference reference) throws IOException, AgentException, InterruptedException {
+        Reference.Tag tag = TagMoves.tagOf(reference);
+        PeerName owner = new ArtifactLookup(invocation()).ownerOf(reference);
+        RolloutLists.printHistory(
+                output(), owner, ask(reference, tracker -> tracker.rollouts().history(owner, reference.name(), tag)));
     }
 
     private void start(Reference version, Goal goal) throws IOException, AgentException, InterruptedException {
@@ -139,6 +180,7 @@ public final class RolloutCommand extends Command {
                 rollout, ask(reference, tracker -> tracker.rollouts().subscribers(owner, reference.name(), tag)));
         RolloutDisplay display = new RolloutDisplay(invocation());
         display.print(snapshot, all);
+        display.explainObstacles(snapshot);
         if (snapshot.subscribers().isEmpty()) display.explainNoSubscribers(snapshot);
         else if (!output().isJson()) advise(snapshot);
         if (snapshot.subscribers().isEmpty() || tag.equals(Reference.Tag.LATEST))
@@ -166,8 +208,24 @@ public final class RolloutCommand extends Command {
         Rollout rollout = ask(
                 new Reference(owner, reference.name(), tag),
                 tracker -> tracker.rollouts().retry(owner, reference.name(), tag));
+        resume("retrying", rollout, goal);
+    }
+
+    private void promote(Reference reference, Goal goal) throws IOException, AgentException, InterruptedException {
+        Reference.Tag tag = TagMoves.tagOf(reference);
+        PeerName owner = Objects.requireNonNullElse(reference.owner(), member().requireName());
+        Reference owned = new Reference(owner, reference.name(), tag);
+        Rollout rollout = ask(owned, tracker -> tracker.rollouts().rollout(owner, reference.name(), tag));
+        if (rollout.paused())
+            resume("promoted", ask(owned, tracker -> tracker.rollouts().promote(owner, reference.name(), tag)), goal);
+        else if (rollout.rolling() || rollout.released()) resume("no promotion is needed for", rollout, goal);
+        else throw RolloutFailures.notPaused(rollout);
+    }
+
+    private void resume(String verb, Rollout rollout, Goal goal)
+            throws IOException, AgentException, InterruptedException {
         agent(); // serves the version, if this machine has it
-        output().done("retrying " + rollout.reference() + " v" + rollout.version());
+        output().done(verb + " " + rollout.reference() + " v" + rollout.version());
         if (!goal.waits()) output().note("follow it: " + RolloutFailures.watchCommand(rollout.reference()));
         await(rollout, goal);
     }

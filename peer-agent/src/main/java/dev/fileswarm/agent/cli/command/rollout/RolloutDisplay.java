@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
@@ -10,8 +11,11 @@ import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a rollout: on a terminal as a table that is redrawn, elsewhere as a line for each change. Not thread-safe. */
@@ -22,6 +26,7 @@ final class RolloutDisplay {
     /** What was last printed: a line of text, or the fields of a JSON line. */
     private final Map<PeerName, Object> printed = new HashMap<>();
 
+    private final Set<String> explained = new HashSet<>();
     private @Nullable Object printedSummary;
 
     RolloutDisplay(Invocation invocation) {
@@ -35,6 +40,26 @@ final class RolloutDisplay {
         else if (output.isForPerson())
             output.progress(cells -> RolloutTable.forTerminal(snapshot, RolloutTable.SCREEN_ROWS, cells));
         else if (!quiet) printChanges(snapshot);
+        explainObstacles(snapshot);
+    }
+
+    /** Says once, outside stdout, what needs a person's attention. */
+    void explainObstacles(RolloutSnapshot snapshot) {
+        Rollout rollout = snapshot.rollout();
+        if (rollout.paused()) once(output::note, RolloutFailures.promoteAdvice(snapshot));
+        if (!rollout.halted() && !snapshot.stuck().isEmpty()) once(output::warn, RolloutFailures.stuckAdvice(snapshot));
+        if (rollout.lost() > 0)
+            once(
+                    output::warn,
+                    Count.of(rollout.lost(), "machine") + " left the rollout while switching to v" + rollout.version());
+        if (rollout.phase().equals("canary")
+                && rollout.canaryGroup() != null
+                && snapshot.subscribers().stream().noneMatch(Subscriber::canary))
+            once(output::warn, "no subscriber in " + rollout.canaries() + " is online; the rollout waits for one");
+    }
+
+    private void once(Consumer<String> printer, String sentence) {
+        if (explained.add(sentence)) printer.accept(sentence);
     }
 
     /** Replaces a terminal's redrawn table with one that stays. */
@@ -64,7 +89,7 @@ final class RolloutDisplay {
     /** Shows, outside stdout, where the artifact's other subscribers are. */
     void showOtherTags(List<Rollout> others) {
         for (Rollout other : others) {
-            String state = other.halted() ? "halted" : other.status();
+            String state = other.halted() || other.paused() ? other.phase() : other.status();
             String line = withTag(other) + " v" + other.version() + ": " + state + ", "
                     + other.counts().live() + " of " + other.subscribers() + " live; see: fileswarm rollout status "
                     + ShellWord.of(other.reference());
@@ -74,7 +99,7 @@ final class RolloutDisplay {
     }
 
     /** A reference leaves {@code latest} out. */
-    private static String withTag(Rollout rollout) {
+    static String withTag(Rollout rollout) {
         return rollout.owner() + "/" + rollout.name() + ":" + rollout.tag();
     }
 

@@ -85,10 +85,23 @@ final class RolloutFailures {
                 .map(state -> state + ": " + RolloutSnapshot.names(late.in(state)))
                 .collect(Collectors.joining("; "));
         return CommandFailure.failed(
-                TIMED_OUT,
-                after(timeout) + snapshot.liveSentence(),
-                why.isEmpty() ? null : why,
-                keepWatching(snapshot.rollout().reference()));
+                TIMED_OUT, after(timeout) + snapshot.liveSentence(), why.isEmpty() ? null : why, nextStep(snapshot));
+    }
+
+    private static String nextStep(RolloutSnapshot snapshot) {
+        if (snapshot.rollout().paused()) return promoteAdvice(snapshot);
+        return snapshot.stuck().isEmpty() ? keepWatching(snapshot.rollout().reference()) : stuckAdvice(snapshot);
+    }
+
+    static String promoteAdvice(RolloutSnapshot snapshot) {
+        return "the rollout is paused after its canaries; to continue: fileswarm rollout promote "
+                + snapshot.argument();
+    }
+
+    static String stuckAdvice(RolloutSnapshot snapshot) {
+        return RolloutSnapshot.names(snapshot.stuck())
+                + " went offline while switching; to go on without waiting: fileswarm rollout retry "
+                + snapshot.argument();
     }
 
     private static CommandFailure timedOutUnseen(Reference tag, Duration timeout) {
@@ -117,6 +130,18 @@ final class RolloutFailures {
 
     private static CommandFailure removed(Reference reference) {
         return CommandFailure.failed(SUPERSEDED, reference + " was removed during the rollout", null, null);
+    }
+
+    static CommandFailure notPaused(Rollout rollout) {
+        String status = "fileswarm rollout status " + ShellWord.of(rollout.reference());
+        String why = rollout.pause() ? "its canaries are not live yet" : "it was started without --pause";
+        return CommandFailure.failed(
+                "rollout-not-paused",
+                "the rollout of " + rollout.reference() + " v" + rollout.version() + " is not paused",
+                rollout.halted() ? "a failure has halted it" : why,
+                rollout.pause() && !rollout.halted()
+                        ? "wait for them: " + status + " --wait --require canaries"
+                        : "see its state: " + status);
     }
 
     static String watchCommand(Reference tag) {

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of the JSON lines about a rollout. */
@@ -13,20 +14,35 @@ final class RolloutJson {
     private RolloutJson() {}
 
     static Map<String, @Nullable Object> of(RolloutSnapshot snapshot) {
-        Rollout rollout = snapshot.rollout();
+        Map<String, @Nullable Object> fields = of(snapshot.rollout());
+        fields.put("subscribers", snapshot.subscribers().size());
+        for (State state : State.values())
+            fields.put(state.toString(), snapshot.in(state).size());
+        return fields;
+    }
+
+    static Map<String, @Nullable Object> of(Rollout rollout) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("reference", rollout.owner() + "/" + rollout.name() + ":v" + rollout.version());
         fields.put("tag", rollout.tag());
         fields.put("version", rollout.version());
         fields.put("previous", rollout.previous());
-        fields.put("canary", rollout.canary());
+        fields.put("canary", rollout.canaries());
         fields.put("together", rollout.together());
         fields.put("phase", rollout.phase());
         fields.put("attempt", rollout.attempt());
         fields.put("status", rollout.status());
-        fields.put("subscribers", snapshot.subscribers().size());
-        for (State state : State.values())
-            fields.put(state.toString(), snapshot.in(state).size());
+        fields.put("subscribers", rollout.subscribers());
+        fields.put("failed", rollout.counts().failed());
+        fields.put("downloading", rollout.counts().downloading());
+        fields.put("waiting", rollout.counts().waiting());
+        fields.put("offline", rollout.counts().offline());
+        fields.put("staged", rollout.counts().staged());
+        fields.put("live", rollout.counts().live());
+        fields.put("batch", rollout.batch());
+        fields.put("pause", rollout.pause());
+        fields.put("movedBy", rollout.signer());
+        fields.put("startedAt", Objects.toString(rollout.startedAt(), null));
         return fields;
     }
 
@@ -43,6 +59,7 @@ final class RolloutJson {
         fields.put("bytesPerSecond", subscriber.bytesPerSecond());
         fields.put("bytesReceived", subscriber.bytesReceived());
         fields.put("reason", subscriber.reason());
+        fields.put("switching", subscriber.switching());
         return fields;
     }
 }

@@ -122,6 +122,7 @@ final class RolloutTable {
 
     private static String reason(Subscriber subscriber, UnaryOperator<String> toLine) {
         String reason = subscriber.reason() == null ? "" : toLine.apply(subscriber.reason());
+        if (reason.isEmpty() && subscriber.switching() && !subscriber.canary()) return "switching";
         return ((subscriber.canary() ? "(canary) " : "") + reason).strip();
     }
 }

@@ -111,7 +111,7 @@ public final class RolloutWatch implements RolloutsService.WatchListener {
                 id.version(),
                 id.counter(),
                 goal.live() && !fields.containsKey("rollout"),
-                goal.includesOffline(),
+                goal.requirement(),
                 goal.copies(),
                 invocation.config().name().orElse(null),
                 goal.needsSource(),
@@ -132,6 +132,8 @@ public final class RolloutWatch implements RolloutsService.WatchListener {
         List<Subscriber> offline = snapshot.in(RolloutSnapshot.State.OFFLINE);
         if (!offline.isEmpty())
             output.warn("offline, and to be updated on their return: " + RolloutSnapshot.names(offline));
+        if (!snapshot.rollout().complete() && !snapshot.rollout().paused())
+            output.note("the rollout continues; follow it: " + id.watchCommand());
         fields.put("rollout", RolloutJson.of(snapshot));
     }
 

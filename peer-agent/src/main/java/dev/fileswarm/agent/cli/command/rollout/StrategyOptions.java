@@ -9,19 +9,31 @@ import picocli.CommandLine.Option;
 public final class StrategyOptions {
     @Option(
             names = "--canary",
-            paramLabel = "N|P%",
-            description = "Switch N subscribers, or P percent, first. A failure among them halts the rest.")
+            paramLabel = "N|P%|@GROUP",
+            description = "Switch N subscribers, P percent or a group first. A failure among them halts the rest.")
     @Nullable
     String canary;
+
+    @Option(
+            names = "--batch",
+            paramLabel = "N|P%",
+            description =
+                    "Let at most N subscribers, or P percent, switch at once. A failure halts the rest, except in a rollback.")
+    @Nullable
+    String batch;
+
+    @Option(names = "--pause", description = "After the canaries, or the first batch, wait for rollout promote.")
+    boolean pause;
 
     @Option(names = "--together", description = "Switch only when every online subscriber has the version.")
     boolean together;
 
     public Strategy strategy() {
         try {
-            return new Strategy(canary, together);
+            return new Strategy(canary, together, batch, pause);
         } catch (IllegalArgumentException e) {
-            throw CommandFailure.usage(String.valueOf(e.getMessage()), "use --canary 2 or --canary 10%");
+            throw CommandFailure.usage(
+                    String.valueOf(e.getMessage()), "use values such as --canary 10%, --canary @staging or --batch 2");
         }
     }
 }

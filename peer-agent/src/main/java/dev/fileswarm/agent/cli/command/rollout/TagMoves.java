@@ -28,10 +28,15 @@ public final class TagMoves {
     }
 
     /** Warns if the version has no source, and returns the fields of the JSON result. */
-    public static Map<String, @Nullable Object> report(Output output, TagChange change, String tag) {
+    public static Map<String, @Nullable Object> report(Invocation invocation, TagChange change, String tag)
+            throws IOException {
         ArtifactVersion version = change.version();
-        if (Objects.equals(version.completeCopies(), 0))
-            output.warn("no online peer holds all of " + version.reference() + "; downloads will wait for one");
+        RolloutId id = RolloutId.of(version, new Reference.Tag(tag), change.counter());
+        if (Objects.equals(version.completeCopies(), 0)
+                && !RolloutWatch.inThisProcess(invocation).isRecovering(id.owner(), id.name(), id.tag()))
+            invocation
+                    .output()
+                    .warn("no online peer holds all of " + version.reference() + "; downloads will wait for one");
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("reference", version.reference());
         fields.put("tag", tag);
@@ -52,7 +57,7 @@ public final class TagMoves {
                         ? verb + " " + id.reference() + " v" + id.version()
                                 + (replacesAnother ? " (was v" + change.previous() + ")" : "")
                         : id.reference() + " is already v" + id.version() + "; no new rollout was started");
-        Map<String, @Nullable Object> fields = report(output, change, tag.name());
+        Map<String, @Nullable Object> fields = report(invocation, change, tag.name());
         if (!goal.waits()) {
             output.note("follow it: " + id.watchCommand());
             // Without a tag in the command, the user may have meant the one that the machines follow.

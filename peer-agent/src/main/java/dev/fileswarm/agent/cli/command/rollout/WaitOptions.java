@@ -2,8 +2,12 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Times;
+import dev.fileswarm.agent.service.Requirement;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -11,14 +15,10 @@ import picocli.CommandLine.Option;
 public final class WaitOptions {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(30);
 
-    enum Requirement {
-        ONLINE,
-        ALL;
-
-        /** The spelling in help, completion and errors. */
+    static final class Candidates implements Iterable<String> {
         @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+        public Iterator<String> iterator() {
+            return List.of("online", "all", "canaries").iterator();
         }
     }
 
@@ -27,10 +27,12 @@ public final class WaitOptions {
 
     @Option(
             names = "--require",
-            paramLabel = "online|all",
-            description = "Wait for the subscribers that are online at the start (the default), or for all.")
+            paramLabel = "WHICH",
+            completionCandidates = Candidates.class,
+            description =
+                    "The subscribers to wait for: online (at the start; the default), a share of those such as 90%%, all, or canaries.")
     @Nullable
-    Requirement requirement;
+    String requirement;
 
     @Option(names = "--wait-copies", paramLabel = "N", description = "Wait until N other peers hold the version.")
     @Nullable
@@ -49,9 +51,23 @@ public final class WaitOptions {
             throw CommandFailure.usage("--timeout needs --wait or --wait-copies", "add --wait");
         return new Goal(
                 live,
-                requirement == Requirement.ALL,
+                parse(Objects.requireNonNullElse(requirement, "online")),
                 copies == null ? 0 : copies,
                 /* needsSource= */ false,
                 timeout == null ? DEFAULT_TIMEOUT : Times.parse("--timeout", timeout));
+    }
+
+    private static Requirement parse(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "online" -> new Requirement.Online();
+            case "all" -> new Requirement.All();
+            case "canaries" -> new Requirement.Canaries();
+            case String share
+            when share.matches("([1-9][0-9]?|100)%") -> new Requirement.Share(Integer.parseInt(share.replace("%", "")));
+            default ->
+                throw CommandFailure.usage(
+                        "invalid value \"" + text + "\" for --require",
+                        "use online, all, canaries, or a share from 1% to 100%");
+        };
     }
 }

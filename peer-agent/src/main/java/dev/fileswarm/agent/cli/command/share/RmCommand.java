@@ -16,11 +16,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Removes a version or a whole artifact. */
+/** Removes a version, old versions or a whole artifact. */
 @NullMarked
 @CommandLine.Command(
         name = "rm",
@@ -29,9 +30,11 @@ import picocli.CommandLine.Parameters;
             "",
             "Pushed and downloaded files stay where they are; snapshots are deleted. A number is never used again.",
             "To stop serving an artifact without removing it, use withdraw.",
+            "--keep spares versions that are tagged, live on a subscriber, or the target of a rollback.",
             "",
             "Examples:",
             "  fileswarm rm model:v3",
+            "  fileswarm rm model --keep 5 --dry-run",
             "  fileswarm rm model --yes"
         })
 public final class RmCommand extends Command {
@@ -43,6 +46,13 @@ public final class RmCommand extends Command {
     @Option(names = "--force", description = "Remove a version even if it is tagged, together with its tags.")
     boolean force;
 
+    @Option(names = "--keep", paramLabel = "N", description = "Remove old versions, and keep the N newest.")
+    @Nullable
+    Integer keep;
+
+    @Option(names = "--dry-run", description = "With --keep: list what would be removed, and remove nothing.")
+    boolean dryRun;
+
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask for confirmation on a terminal.")
@@ -51,6 +61,8 @@ public final class RmCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Reference parsed = ArtifactLookup.parse(reference);
+        if (keep != null) return removeOld(parsed, keep);
+        if (dryRun) throw CommandFailure.usage("--dry-run needs --keep", "add --keep N");
         boolean isVersion = parsed.selector() instanceof Reference.Version;
         if (!isVersion && reference.contains(":")) {
             throw CommandFailure.usage(
@@ -70,6 +82,20 @@ public final class RmCommand extends Command {
         }
         output().done("removed " + removed + extent);
         output().result(Map.of("removed", removed));
+        return ExitStatus.OK;
+    }
+
+    private ExitStatus removeOld(Reference artifact, int newest)
+            throws AgentException, IOException, InterruptedException {
+        if (newest < 1) throw CommandFailure.usage("invalid value " + newest + " for --keep", "use 1 or more");
+        if (force) throw CommandFailure.usage("--keep never removes a tagged version", "leave out --force");
+        if (reference.contains(":"))
+            throw CommandFailure.usage(
+                    "--keep is for a whole artifact, not a version or tag",
+                    "name only " + Advice.quoted(artifact.name().value()));
+        Pruning pruning = new Pruning(invocation(), artifact, newest);
+        if (dryRun) pruning.preview();
+        else pruning.run(this::requireConfirmation);
         return ExitStatus.OK;
     }
 

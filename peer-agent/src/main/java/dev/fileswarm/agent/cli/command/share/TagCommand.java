@@ -43,7 +43,7 @@ public final class TagCommand extends Command {
         TagChange change =
                 FetchingAgent.lookUp(invocation(), agent -> agent.trees().tag(source, tag, allowEmpty));
         output().done(describe(change));
-        output().result(TagMoves.report(output(), change, tag));
+        output().result(TagMoves.report(invocation(), change, tag));
         return ExitStatus.OK;
     }
 

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.text.TextWidth;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
+import dev.fileswarm.agent.tracker.TrackerFeature;
 import dev.fileswarm.agent.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
@@ -170,6 +172,77 @@ class RolloutCommandsTest {
 
         assertThat(fails("rollback NAME --wait", "rollout-no-source").err())
                 .contains("stalled on db", "no online machine holds all of v2");
+    }
+
+    @Test
+    void a_rollback_gives_holders_time_to_return_to_a_restarted_tracker() throws IOException {
+        ok(anna, "push SOURCE NAME");
+        Files.writeString(source.resolve("weights"), name + " three");
+        ok(anna, "push SOURCE NAME");
+        Step stalled = Step.of("released", "db waiting no source is online");
+        rollouts.playAfterRestart(stalled, stalled, stalled, Step.of("released", "db live"));
+
+        assertThat(ok(anna, "rollback NAME --wait").err()).doesNotContain("no online");
+    }
+
+    @Test
+    void a_required_share_counts_those_online_at_the_start_and_allows_no_failure() {
+        rollouts.play(Step.of("rolling", "a live", "b live", "c staged", "late offline"));
+        assertThat(ok(anna, "push SOURCE NAME --batch 1 --wait --require 66%").out())
+                .contains("is live on 2 of 4 subscribers");
+        fails("rollout status NAME --wait --require 67% --timeout 0.2s", "rollout-timeout");
+
+        rollouts.play(Step.of("released", "a live", "b live", "c failed"));
+        fails("rollout status NAME --wait --require 50%", "rollout-failed");
+    }
+
+    @Test
+    void a_pause_is_no_success_unless_only_the_canaries_are_required() {
+        rollouts.play(Step.of("canary", "canary1 staged", "web staged"));
+        ok(anna, "push SOURCE NAME --canary 1 --pause");
+        fails("rollout promote NAME", "rollout-not-paused");
+
+        rollouts.play(Step.of("paused", "canary1 live", "web staged"));
+        assertThat(fails("rollout status NAME --wait --timeout 0.2s", "rollout-timeout")
+                        .err())
+                .contains("fileswarm rollout promote anna/NAME");
+        ok(anna, "rollout status NAME --wait --require canaries");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--batch 2", "--canary 1 --pause", "--canary @gpu"})
+    void a_strategy_that_an_earlier_tracker_would_ignore_is_refused(String options) {
+        ok(anna, "push SOURCE NAME");
+        Set<TrackerFeature> all = homes.tracker().features;
+        homes.tracker().features = Set.of(TrackerFeature.AGENT_VERSION);
+        try {
+            for (String command : List.of("push SOURCE NAME ", "rollout start NAME:v1 ", "rollback NAME "))
+                assertThat(run(anna, command + options + " --json").err()).contains("rollouts-unsupported");
+        } finally {
+            homes.tracker().features = all;
+        }
+        assertThat(signed("latest")).isEqualTo(Map.of("previous", "1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "push SOURCE NAME --batch 0, invalid batch size",
+        "push SOURCE NAME --batch @gpu, invalid batch size",
+        "push SOURCE NAME --canary @, invalid group",
+        "push SOURCE NAME --pause, after its canaries",
+        "push SOURCE NAME --wait --require 90, 1% to 100%",
+        "rollout promote, needs REF",
+        "rollout list --wait, does not wait",
+        "rm NAME --dry-run, needs --keep",
+        "rm NAME --keep 0, 1 or more",
+        "rm NAME:v1 --keep 1, whole artifact",
+        "rm NAME --keep 1 --force, tagged"
+    })
+    void a_misused_option_is_explained(String command, String explanation) {
+        Ran ran = run(anna, command);
+
+        assertThat(ran.status()).isEqualTo(2);
+        assertThat(ran.err()).contains(explanation);
     }
 
     @Test

@@ -1,0 +1,111 @@
+package dev.fileswarm.agent.cli.command.rollout;
+
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.Table;
+import dev.fileswarm.agent.cli.values.Times;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.tracker.TagHistory;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the tables of {@code rollout list} and {@code rollout history}. */
+final class RolloutLists {
+    private RolloutLists() {}
+
+    static void print(Output output, List<Rollout> rollouts) {
+        Table table = new Table(
+                        output, "rollout", "TAG", "VERSION", "STATE", "LIVE", "FAILED", "BY", "STARTED", "STRATEGY")
+                .optional("STRATEGY", "BY", "STARTED");
+        for (Rollout rollout : rollouts) {
+            table.add(
+                    RolloutJson.of(rollout),
+                    RolloutDisplay.withTag(rollout),
+                    "v" + rollout.version(),
+                    rollout.subscribers() == 0 ? rollout.phase() : rollout.state(),
+                    rollout.counts().live() + "/" + rollout.subscribers(),
+                    Integer.toString(rollout.counts().failed()),
+                    Objects.requireNonNullElse(rollout.signer(), "-"),
+                    time(rollout.startedAt()),
+                    strategy(
+                            rollout.rollback(),
+                            rollout.together(),
+                            rollout.canaries(),
+                            rollout.pause(),
+                            rollout.batch()));
+        }
+        table.print("no rollouts");
+        output.result(Map.of("count", table.size()));
+    }
+
+    static void printHistory(Output output, PeerName owner, TagHistory history) {
+        Table table = new Table(output, "move", "VERSION", "OUTCOME", "LIVE", "FAILED", "BY", "STARTED", "STRATEGY")
+                .optional("STRATEGY", "FAILED");
+        for (TagHistory.Move move : history.moves()) {
+            Map<String, String> attributes = move.attributes();
+            String signer = attributes.getOrDefault("writer", owner.value());
+            String canaries = attributes.containsKey("canary-group")
+                    ? "@" + attributes.get("canary-group")
+                    : attributes.get("canary");
+            boolean isRollback = history.isRollback(move);
+            table.add(
+                    fields(move, signer, isRollback),
+                    "v" + move.version() + (move.removed() ? " (removed)" : ""),
+                    outcome(move, move.equals(history.moves().getFirst())),
+                    move.live() + "/" + move.subscribers(),
+                    Integer.toString(move.failed()),
+                    signer,
+                    time(move.startedAt()),
+                    strategy(
+                            isRollback,
+                            attributes.containsKey("together"),
+                            canaries,
+                            attributes.containsKey("pause"),
+                            attributes.get("batch")));
+        }
+        table.print("no moves");
+        output.result(Map.of("count", table.size()));
+    }
+
+    private static Map<String, @Nullable Object> fields(TagHistory.Move move, String signer, boolean isRollback) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("version", move.version());
+        fields.put("movedBy", signer);
+        fields.put("startedAt", Objects.toString(move.startedAt(), null));
+        fields.put("rollback", isRollback);
+        fields.put("outcome", move.outcome());
+        fields.put("phase", move.phase());
+        fields.put("subscribers", move.subscribers());
+        fields.put("live", move.live());
+        fields.put("failed", move.failed());
+        fields.put("removed", move.removed());
+        return fields;
+    }
+
+    private static String outcome(TagHistory.Move move, boolean isCurrent) {
+        if ("halted".equals(move.phase())) return "halted";
+        if (!move.outcome().equals("unfinished")) return move.outcome();
+        if (!isCurrent) return "superseded";
+        return "paused".equals(move.phase()) ? "paused" : "running";
+    }
+
+    private static String strategy(
+            boolean rollback, boolean together, @Nullable String canaries, boolean pause, @Nullable String batch) {
+        StringJoiner steps = new StringJoiner(", ").setEmptyValue("-");
+        if (rollback) steps.add("rollback");
+        if (together) steps.add("together");
+        if (canaries != null && !canaries.equals(batch)) steps.add("canary " + canaries);
+        if (pause) steps.add("pause");
+        if (batch != null) steps.add("batch " + batch);
+        return steps.toString();
+    }
+
+    private static String time(@Nullable Instant time) {
+        return time == null ? "-" : Times.local(time.toString());
+    }
+}
