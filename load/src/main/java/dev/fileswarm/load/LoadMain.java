@@ -1,8 +1,9 @@
 package dev.fileswarm.load;
 
 import java.util.Arrays;
+import java.util.List;
 
-/** The program's entry: a controller, one of its workers, the rollout scenario, or who tidies up behind them. */
+/** The program's entry: a controller, one of its workers, a scenario, or who tidies up behind them. */
 public final class LoadMain {
     private LoadMain() {}
 
@@ -19,6 +20,9 @@ public final class LoadMain {
                                 Integer.parseInt(arguments[3]),
                                 System.out)
                         .run();
+            case "fleet" ->
+                new GrowthScenario(Target.of(arguments[1]), Long.parseLong(arguments[2]), System.out)
+                        .run(List.of(arguments[3].split(",")));
             default -> new Controller(Plan.of(arguments)).run();
         }
     }

@@ -42,6 +42,12 @@ final class Requests {
         return get("/api/v1/events", token);
     }
 
+    static byte[] narrowableEvents(String token) {
+        return ("GET /api/v1/events HTTP/1.1\r\nHost: localhost\r\nPrefer: narrow-presence\r\n" + authorization(token)
+                        + "\r\n")
+                .getBytes(StandardCharsets.US_ASCII);
+    }
+
     /** BitTorrent's announcement over HTTP, of a random peer for a random one of so many contents. */
     static byte[] bittorrent(int contents, boolean keepAlive) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
@@ -68,6 +74,10 @@ final class Requests {
 
     static byte[] put(String path, String token, String body) {
         return withBody("PUT", path, token, body);
+    }
+
+    static byte[] delete(String path, String token) {
+        return withBody("DELETE", path, token, "");
     }
 
     private static byte[] withBody(String method, String path, String token, String body) {

@@ -22,6 +22,9 @@ final class RolloutPeer {
     private final Supplier<RolloutRound> currentRound;
     private final Semaphore hints = new Semaphore(0);
     private final AtomicInteger rolloutEvents = new AtomicInteger();
+    private final AtomicInteger events = new AtomicInteger();
+    private final AtomicInteger keepAlives = new AtomicInteger();
+    private volatile boolean hasLeft;
 
     // Confined to the thread that makes the requests.
     private long stagedVersion;
@@ -44,15 +47,59 @@ final class RolloutPeer {
         }
     }
 
-    /** Starts the heartbeats, and runs until the process ends. A failure fails the current round. */
+    /** Starts the heartbeats, and runs until the machine leaves. A failure fails the current round. */
     void start() {
         inBackground(this::follow);
     }
 
-    void openStream() throws IOException {
+    void openStream(boolean mayNarrow) throws IOException {
+        listen(mayNarrow ? Requests.narrowableEvents(player.token()) : Requests.events(player.token()));
+    }
+
+    /** Opens a stream that gets no presence events. */
+    void openIdleStream() throws IOException {
+        listen(Requests.get("/api/v1/events?topics=rollouts", player.token()));
+    }
+
+    private void listen(byte[] request) throws IOException {
         Connection stream = target.connect(player);
-        stream.stream(Requests.events(player.token()));
-        inBackground(() -> stream.readLines(this::hear));
+        stream.stream(request);
+        inBackground(() -> {
+            try (stream) {
+                stream.readLines(this::hear);
+            }
+        });
+    }
+
+    /** Reads every page of a list, as an agent does once its stream is open. The path must have a query. */
+    void readList(String path) throws IOException {
+        try (Connection connection = target.connect(player)) {
+            String next = null;
+            do {
+                String page =
+                        connection.call(Requests.get(path + (next == null ? "" : "&after=" + next), player.token()));
+                next = Requests.field(page, "next");
+            } while (next != null);
+        }
+    }
+
+    /** Deregisters, which also ends the stream. */
+    void leave() throws IOException {
+        hasLeft = true;
+        hints.release();
+        try (Connection connection = target.connect(player)) {
+            connection.call(Requests.delete("/api/v1/peers/" + player.name, player.token()));
+        }
+    }
+
+    /** The number of events received, without keep-alives. */
+    int events() {
+        return events.get();
+    }
+
+    /** The number of comments and {@code cursor} events received. An idle stream gets one every 10 seconds. */
+    int keepAlives() {
+        return keepAlives.get();
     }
 
     /** The number of {@code assignment} and {@code rollout} events received. */
@@ -61,6 +108,8 @@ final class RolloutPeer {
     }
 
     private void hear(String line) {
+        if (line.startsWith(":") || line.equals("event: cursor")) keepAlives.incrementAndGet();
+        else if (line.startsWith("event: ")) events.incrementAndGet();
         if (line.equals("event: assignment") || line.equals("event: rollout")) rolloutEvents.incrementAndGet();
         if (!line.startsWith("data: {\"move\":")) return;
         RolloutRound round = currentRound.get();
@@ -76,6 +125,7 @@ final class RolloutPeer {
             long heartbeatDue = System.nanoTime() + ThreadLocalRandom.current().nextLong(HEARTBEAT_EVERY.toNanos());
             while (true) {
                 if (hints.tryAcquire(heartbeatDue - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                    if (hasLeft) return;
                     hints.drainPermits();
                     converge(connection, currentRound.get());
                 } else {
@@ -118,7 +168,7 @@ final class RolloutPeer {
             try {
                 task.run();
             } catch (IOException | InterruptedException e) {
-                currentRound.get().fail(player.name + ": " + e.getMessage());
+                if (!hasLeft) currentRound.get().fail(player.name + ": " + e.getMessage());
             }
         });
     }
