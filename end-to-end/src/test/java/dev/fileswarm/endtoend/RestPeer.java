@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -55,7 +56,15 @@ record RestPeer(String trackerUrl, String name, String token) {
         send("POST", "/subscriber-reports", Map.of("items", List.of(report)));
     }
 
-    private JsonNode send(String method, String path, Map<String, ?> body) {
+    /** Opens the event stream as an agent of an earlier release does, and returns its lines. */
+    Stream<String> events() throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(trackerUrl + "/api/v1/events"))
+                .header("Authorization", "Bearer " + token)
+                .build();
+        return HTTP.send(request, HttpResponse.BodyHandlers.ofLines()).body();
+    }
+
+    JsonNode send(String method, String path, Map<String, ?> body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(trackerUrl + "/api/v1" + path));
         if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
         if (!method.equals("GET")) {

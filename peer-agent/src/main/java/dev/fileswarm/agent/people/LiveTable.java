@@ -25,6 +25,7 @@ final class LiveTable {
     private final TreeMap<PeerName, PeerInfo> online = new TreeMap<>(); // guarded by this
     private final TreeMap<Key, Offer> offers = new TreeMap<>(Key.ORDER); // guarded by this
     private boolean isKnown; // guarded by this
+    private boolean isNarrowed; // guarded by this
     private long revision; // guarded by this
 
     private record Key(String file, String owner, String content) {
@@ -74,7 +75,7 @@ final class LiveTable {
 
     /** A peer that is online, as it was last told of. */
     synchronized Optional<PeerInfo> find(PeerName name) {
-        return Optional.ofNullable(online.get(name));
+        return Optional.ofNullable(online.get(name)).filter(peer -> peer.key() != null);
     }
 
     /** The others who offered the content and are online, as they were last told of. */
@@ -82,7 +83,7 @@ final class LiveTable {
         return offers.values().stream()
                 .filter(offer -> offer.content().equals(content) && !isSelf(offer.owner()))
                 .map(offer -> online.get(offer.owner()))
-                .filter(owner -> owner != null && owner.key() != null)
+                .filter(owner -> owner != null && (isNarrowed || owner.key() != null))
                 .distinct()
                 .toList();
     }
@@ -116,26 +117,52 @@ final class LiveTable {
             if (gone != null) changes.add(false, gone);
         }
         for (Offer offer : change.added()) {
-            if (offers.put(Key.of(offer), offer) == null) changes.add(true, offer);
+            if (add(offer)) changes.add(true, offer);
         }
         return changes.notice();
     }
 
-    /** The whole lists were read anew. @return what is news; nothing the first time */
-    synchronized List<Notice> replace(List<PeerInfo> peers, List<Offer> listed) {
-        revision++;
-        Map<PeerName, PeerInfo> before = new TreeMap<>(online);
-        Map<Key, Offer> offeredBefore = new TreeMap<>(offers);
-        online.clear();
-        peers.forEach(peer -> online.put(peer.name(), peer));
-        offers.clear();
-        listed.forEach(offer -> offers.put(Key.of(offer), offer));
-        boolean isFirst = !isKnown;
-        isKnown = true;
-        return isFirst ? List.of() : differences(before, offeredBefore);
+    /** Until the next {@link #replace}, presence is current only for machines that offer files. Other entries stay as last seen. */
+    synchronized void narrow() {
+        isNarrowed = true;
     }
 
-    private List<Notice> differences(Map<PeerName, PeerInfo> before, Map<Key, Offer> offeredBefore) {
+    /** The whole lists were read anew. @return what is news; nothing the first time */
+    synchronized List<Notice> replace(List<PeerInfo> peers, List<Offer> listed) {
+        Map<PeerName, PeerInfo> before = new TreeMap<>(online);
+        online.clear();
+        peers.forEach(peer -> online.put(peer.name(), peer));
+        List<Notice> news = new ArrayList<>();
+        if (isKnown && !isNarrowed) news.addAll(presenceChanges(before));
+        isNarrowed = false;
+        news.addAll(replaceOffers(listed));
+        return news;
+    }
+
+    /** Like {@link #replace}, without the list of machines. */
+    synchronized List<Notice> replaceOffers(List<Offer> listed) {
+        revision++;
+        Map<Key, Offer> before = new TreeMap<>(offers);
+        offers.clear();
+        listed.forEach(this::add);
+        boolean isFirst = !isKnown;
+        isKnown = true;
+        return isFirst ? List.of() : offerChanges(before).stream().toList();
+    }
+
+    /** Returns whether the offer is new. */
+    private boolean add(Offer offer) {
+        if (isNarrowed) online.compute(offer.owner(), (_, known) -> offer.online() ? ownerOf(offer, known) : null);
+        return offers.put(Key.of(offer), offer) == null;
+    }
+
+    /** An offer has its owner's addresses, but not its key. */
+    private static PeerInfo ownerOf(Offer offer, PeerInfo known) {
+        if (known != null && known.addresses().equals(offer.addresses())) return known;
+        return new PeerInfo(offer.owner(), null, true, null, null, offer.addresses());
+    }
+
+    private List<Notice> presenceChanges(Map<PeerName, PeerInfo> before) {
         List<Notice> news = new ArrayList<>();
         before.forEach((name, peer) -> {
             if (!online.containsKey(name) && !isSelf(name))
@@ -145,6 +172,10 @@ final class LiveTable {
             if (!before.containsKey(name) && !isSelf(name))
                 news.add(new Notice.PeerCame(peer.name().value()));
         });
+        return news;
+    }
+
+    private Optional<Notice> offerChanges(Map<Key, Offer> offeredBefore) {
         Changes changes = new Changes();
         offeredBefore.forEach((key, offer) -> {
             if (!offers.containsKey(key)) changes.add(false, offer);
@@ -152,8 +183,7 @@ final class LiveTable {
         offers.forEach((key, offer) -> {
             if (!offeredBefore.containsKey(key)) changes.add(true, offer);
         });
-        changes.notice().ifPresent(news::add);
-        return news;
+        return changes.notice();
     }
 
     private boolean isSelf(PeerName name) {

@@ -23,6 +23,7 @@ import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.PeopleClient;
 import dev.fileswarm.agent.tracker.Presence;
 import dev.fileswarm.agent.tracker.PresenceListener;
+import dev.fileswarm.agent.tracker.PresenceListeners;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
@@ -53,6 +54,7 @@ public final class People implements PeopleService, AutoCloseable {
     private final PrivateTalks talks;
     private final InboxKeeper inbox;
     private final TrackerEvents events;
+    private final PresenceDemand demand;
     private volatile EventFeed feed;
     private volatile FeedListener otherListener = _ -> {};
 
@@ -72,6 +74,7 @@ public final class People implements PeopleService, AutoCloseable {
         this.talks = new PrivateTalks(self, tracker, liveTable, blocks, pins, told);
         this.inbox = new InboxKeeper(tracker, catalogue, notices, told, blocks);
         this.events = new TrackerEvents(table, inbox, blocks, told);
+        this.demand = new PresenceDemand(clock, isNeeded -> feed.needAllPresence(isNeeded));
     }
 
     /** Decides who is served here. */
@@ -93,7 +96,9 @@ public final class People implements PeopleService, AutoCloseable {
         return table.isTruncated();
     }
 
+    /** In a large fleet, the list is complete only a moment after the first call. */
     public List<String> online() {
+        demand.extend();
         return liveTable.online();
     }
 
@@ -104,7 +109,7 @@ public final class People implements PeopleService, AutoCloseable {
 
     /** What heartbeats tell. */
     public PresenceListener heartbeats() {
-        return events;
+        return new PresenceListeners(events, demand);
     }
 
     /**
@@ -163,7 +168,12 @@ public final class People implements PeopleService, AutoCloseable {
 
     @Override
     public void follow(NoticeListener listener) throws IOException, InterruptedException {
-        notices.follow(listener);
+        demand.followerAdded();
+        try {
+            notices.follow(listener);
+        } finally {
+            demand.followerRemoved();
+        }
         throw new IOException("the agent has stopped");
     }
 

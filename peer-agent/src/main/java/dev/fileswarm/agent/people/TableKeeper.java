@@ -49,6 +49,9 @@ final class TableKeeper implements AutoCloseable {
     /** Changes that no event told of are read at most so often: some of them are not for this peer to see. */
     private static final long DOUBT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** A narrowed stream leaves most changes out, so a change without an event is rarely a lost one. */
+    private static final long NARROWED_DOUBT_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(15);
+
     private final TrackerClient tracker;
     private final LiveTable table;
     private final TableFile file;
@@ -64,6 +67,7 @@ final class TableKeeper implements AutoCloseable {
 
     private volatile boolean isCurrent;
     private volatile boolean isTruncated;
+    private volatile boolean isNarrowed;
     private volatile Instant seenAt;
 
     /** Changes of the table that events told of, and how often their stream ended; by the feed's thread alone. */
@@ -161,7 +165,8 @@ final class TableKeeper implements AutoCloseable {
         }
         lastVersion = version;
         lastChangesSeen = changes;
-        if (!isDoubtful || clock.nanos() - lastDoubtNanos < DOUBT_PAUSE_NANOS) return;
+        long pauseNanos = isNarrowed ? NARROWED_DOUBT_PAUSE_NANOS : DOUBT_PAUSE_NANOS;
+        if (!isDoubtful || clock.nanos() - lastDoubtNanos < pauseNanos) return;
         isDoubtful = false;
         lastDoubtNanos = clock.nanos();
         on(new FeedEvent.Resync("the table has changed without an event"));
@@ -192,7 +197,10 @@ final class TableKeeper implements AutoCloseable {
         switch (event) {
             case FeedEvent.Opened opened -> {
                 isCurrent = true;
-                if (!opened.isResumed()) mustRead = true;
+                boolean isWidened = isNarrowed && !opened.isNarrowed();
+                isNarrowed = opened.isNarrowed();
+                if (isNarrowed) table.narrow();
+                if (!opened.isResumed() || isWidened) mustRead = true;
             }
             case FeedEvent.Resync _ -> mustRead = true;
             case FeedEvent.PeerOnline came -> table.cameOnline(came.peer()).ifPresent(notices);
@@ -211,11 +219,14 @@ final class TableKeeper implements AutoCloseable {
         events.removeIf(event -> event instanceof FeedEvent.Resync);
         try {
             Instant askedAt = clock.now();
-            List<PeerInfo> peers = Page.first(MAX_ENTRIES, after -> tracker.peers(true, null, after, Page.MAX_LIMIT));
+            List<PeerInfo> peers = isNarrowed
+                    ? List.of()
+                    : Page.first(MAX_ENTRIES, after -> tracker.peers(true, null, after, Page.MAX_LIMIT));
             List<Offer> offers =
                     Page.first(MAX_ENTRIES, after -> tracker.offers(OfferFilter.ALL, after, Page.MAX_LIMIT));
             isTruncated = offers.size() >= MAX_ENTRIES;
-            table.replace(peers, offers).forEach(notices);
+            List<Notice> news = isNarrowed ? table.replaceOffers(offers) : table.replace(peers, offers);
+            news.forEach(notices);
             seenAt = askedAt;
             isDirty = true;
         } catch (TrackerException e) {

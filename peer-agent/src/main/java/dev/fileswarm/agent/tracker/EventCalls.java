@@ -32,12 +32,13 @@ final class EventCalls {
      * Reads one stream to its end, however it ends. Where that was no orderly one, the next call asks the next address.
      *
      * @param cursor resumes after this event; null for none
+     * @param mayNarrow lets a crowded tracker leave out the presence of machines that offer nothing
      */
-    void read(String cursor, FeedReader reader) throws TrackerException {
+    void read(String cursor, boolean mayNarrow, FeedReader reader) throws TrackerException {
         TrackerAddress address = http.addresses().get(at);
         boolean isGood = false;
         try {
-            read(address, cursor, reader);
+            read(address, cursor, mayNarrow, reader);
             isGood = reader.isReady() && reader.failure() == null && reader.goodbye() == null;
         } finally {
             if (!isGood) at = (at + 1) % addressCount();
@@ -49,12 +50,14 @@ final class EventCalls {
         if (call != null) call.cancel();
     }
 
-    private void read(TrackerAddress address, String cursor, FeedReader reader) throws TrackerException {
+    private void read(TrackerAddress address, String cursor, boolean mayNarrow, FeedReader reader)
+            throws TrackerException {
         Request.Builder request =
                 new Request.Builder().url(address.url() + new Query("/events")).header("Accept", "text/event-stream");
         String token = tracker.token();
         if (token != null) request.header("Authorization", "Bearer " + token);
         if (cursor != null) request.header("Last-Event-ID", cursor);
+        if (mayNarrow) request.header("Prefer", "narrow-presence");
         running = http.client(address)
                 .newBuilder()
                 .callTimeout(0, TimeUnit.SECONDS)

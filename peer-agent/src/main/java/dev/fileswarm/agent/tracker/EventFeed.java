@@ -24,6 +24,9 @@ public final class EventFeed implements AutoCloseable {
     private final Thread thread;
 
     private boolean isWoken; // guarded by lock
+    private boolean needsAllPresence; // guarded by lock
+    private boolean askedForAllPresence; // guarded by lock
+    private FeedEvent.Opened open; // guarded by lock; null between streams
     private volatile boolean isClosed;
     private String cursor; // the thread's
 
@@ -52,6 +55,48 @@ public final class EventFeed implements AutoCloseable {
         }
     }
 
+    /** Says whether the presence of every machine is needed, also in a large fleet. Reopens the stream if necessary. */
+    public void needAllPresence(boolean isNeeded) {
+        lock.lock();
+        try {
+            needsAllPresence = isNeeded;
+            reopenIfUnsuitable();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Forgets the last stream, and returns whether the next one may be narrowed. */
+    private boolean beginStream() {
+        lock.lock();
+        try {
+            open = null;
+            askedForAllPresence = needsAllPresence;
+            return !askedForAllPresence;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void opened(FeedEvent.Opened stream) {
+        pauses.opened();
+        lock.lock();
+        try {
+            open = stream;
+            reopenIfUnsuitable();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void reopenIfUnsuitable() {
+        boolean isUnsuitable = open != null && (needsAllPresence ? open.isNarrowed() : askedForAllPresence);
+        if (!isUnsuitable) return;
+        open = null;
+        wake();
+        tracker.events().cancel();
+    }
+
     @Override
     public void close() {
         isClosed = true;
@@ -73,7 +118,7 @@ public final class EventFeed implements AutoCloseable {
     private long once() {
         FeedReader reader = new FeedReader(this::tell, cursor);
         try {
-            tracker.events().read(cursor, reader);
+            tracker.events().read(cursor, beginStream(), reader);
             return ended(reader);
         } catch (TrackerProblemException e) {
             log.info("The tracker refused the event stream: {}", e.getMessage());
@@ -105,7 +150,7 @@ public final class EventFeed implements AutoCloseable {
 
     private void tell(FeedEvent event) {
         if (isClosed) return;
-        if (event instanceof FeedEvent.Opened) pauses.opened();
+        if (event instanceof FeedEvent.Opened stream) opened(stream);
         try {
             listener.on(event);
         } catch (RuntimeException e) {

@@ -11,8 +11,9 @@ public sealed interface FeedEvent {
      * The stream is open.
      *
      * @param isResumed whether what happened since the last one ended follows; otherwise only the lists tell
+     * @param isNarrowed whether presence events come only for machines that offer files
      */
-    record Opened(boolean isResumed) implements FeedEvent {}
+    record Opened(boolean isResumed, boolean isNarrowed) implements FeedEvent {}
 
     record PeerOnline(PeerInfo peer) implements FeedEvent {}
 

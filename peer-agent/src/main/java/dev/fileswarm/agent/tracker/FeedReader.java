@@ -16,6 +16,7 @@ final class FeedReader extends EventSourceListener {
     private static final JavaType OFFLINE = Json.type(FeedEvent.PeerOffline.class);
     private static final JavaType OFFERS = Json.type(FeedEvent.OffersChanged.class);
     private static final JavaType INTRODUCED = Json.type(FeedEvent.Introduced.class);
+    private static final JavaType READY = Json.type(Ready.class);
     private static final JavaType REASON = Json.type(Reason.class);
 
     private final FeedListener listener;
@@ -26,6 +27,9 @@ final class FeedReader extends EventSourceListener {
     private Throwable failure;
 
     private record Reason(String reason) {}
+
+    /** @param narrowed null from a tracker before 0.3.0 */
+    private record Ready(Boolean narrowed) {}
 
     /** @param cursor where an earlier stream ended; null for none */
     FeedReader(FeedListener listener, String cursor) {
@@ -81,7 +85,8 @@ final class FeedReader extends EventSourceListener {
                 switch (type == null ? "" : type) {
                     case "ready" -> {
                         isReady = true;
-                        yield new FeedEvent.Opened(isResuming);
+                        Ready ready = parse(data, READY);
+                        yield new FeedEvent.Opened(isResuming, ready != null && Boolean.TRUE.equals(ready.narrowed()));
                     }
                     case "peer-online" -> new FeedEvent.PeerOnline(parse(data, PEER));
                     case "peer-offline" -> FeedReader.<FeedEvent.PeerOffline>parse(data, OFFLINE);

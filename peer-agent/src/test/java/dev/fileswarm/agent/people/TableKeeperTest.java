@@ -54,7 +54,7 @@ class TableKeeperTest {
         file = new TableFile(folder.resolve(TableFile.FILE_NAME));
         keeper = new TableKeeper(client, new LiveTable(new PeerName("ben")), file, notice -> {}, clock);
         keeper.start();
-        keeper.on(new FeedEvent.Opened(false));
+        keeper.on(new FeedEvent.Opened(false, false));
         awaitReads(1);
         keeper.versionIs(1);
     }
@@ -92,7 +92,7 @@ class TableKeeperTest {
     @Test
     void what_a_killed_tracker_did_not_tell_is_read_whatever_it_tells_when_it_is_back() {
         keeper.on(new FeedEvent.Ended("killed"));
-        keeper.on(new FeedEvent.Opened(true));
+        keeper.on(new FeedEvent.Opened(true, false));
         keeper.versionIs(1);
         keeper.on(SOMETHING_ELSE);
         minutesPass();
@@ -126,6 +126,22 @@ class TableKeeperTest {
         keeper.versionIs(1);
         awaitReads(2);
         Await.until(() -> keeper.table().current());
+    }
+
+    @Test
+    void a_narrowed_stream_reads_only_the_offers_until_it_is_widened() {
+        hearOf(new FeedEvent.Opened(false, true));
+        awaitReads(2);
+        assertThat(tracker.requests()).containsOnlyOnce("GET /api/v1/peers");
+
+        keeper.versionIs(2); // a machine without offers has joined
+        hearOf(new FeedEvent.MessageWaiting());
+        hearOf(new FeedEvent.MessageWaiting());
+        assertThat(tracker.requests()).filteredOn("GET /api/v1/offers"::equals).hasSize(2);
+
+        hearOf(new FeedEvent.Opened(true, false));
+        awaitReads(3);
+        assertThat(tracker.requests()).filteredOn("GET /api/v1/peers"::equals).hasSize(2);
     }
 
     @Test

@@ -41,7 +41,7 @@ class EventFeedTest {
     @Test
     void events_come_as_they_happen() throws Exception {
         begin();
-        assertThat(next()).isEqualTo(new FeedEvent.Opened(false));
+        assertThat(next()).isEqualTo(new FeedEvent.Opened(false, false));
 
         fake.people.emit("peer-online", Map.of("name", "bob", "online", true));
         fake.people.emit("peer-offline", Map.of("name", "bob", "lastSeenAt", "2026-01-01T00:00:00Z"));
@@ -65,12 +65,26 @@ class EventFeedTest {
         fake.people.emit("peer-online", Map.of("name", "carol"));
 
         assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
-        assertThat(next()).isEqualTo(new FeedEvent.Opened(true));
+        assertThat(next()).isEqualTo(new FeedEvent.Opened(true, false));
         assertThat(next())
                 .isInstanceOfSatisfying(
                         FeedEvent.PeerOnline.class,
                         came -> assertThat(came.peer().name()).isEqualTo(new PeerName("carol")));
         assertThat(fake.people.cursors()).containsExactly("-", "c-1");
+    }
+
+    @Test
+    void a_stream_with_all_presence_is_reopened_once_that_is_no_longer_needed() throws Exception {
+        begin();
+        next();
+        feed.needAllPresence(true);
+        fake.people.breakStreams();
+        assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
+        assertThat(next()).isInstanceOf(FeedEvent.Opened.class);
+
+        feed.needAllPresence(false);
+        assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
+        assertThat(next()).isInstanceOf(FeedEvent.Opened.class);
     }
 
     @Test
@@ -80,7 +94,7 @@ class EventFeedTest {
         fake.people.forgetEvents();
         fake.people.breakStreams();
         assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
-        assertThat(next()).isEqualTo(new FeedEvent.Opened(true));
+        assertThat(next()).isEqualTo(new FeedEvent.Opened(true, false));
         assertThat(next()).isEqualTo(new FeedEvent.Resync("too old"));
     }
 
@@ -90,7 +104,7 @@ class EventFeedTest {
         client = client("http://127.0.0.1:1", fake.url());
         begin();
         assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
-        assertThat(next()).isEqualTo(new FeedEvent.Opened(false));
+        assertThat(next()).isEqualTo(new FeedEvent.Opened(false, false));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
@@ -50,6 +51,11 @@ public class OfferLookup {
         public OfferView view(Sight sight) {
             return OfferView.of(offer, sight.see(owner), true);
         }
+    }
+
+    /** Those of the machines that offer at least one file. */
+    public Set<PeerName> ownersAmong(Collection<PeerName> names) {
+        return offers.ownersAmong(names);
     }
 
     /** Those of the offers that are there. */

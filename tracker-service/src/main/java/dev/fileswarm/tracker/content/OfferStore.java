@@ -46,6 +46,14 @@ class OfferStore implements StoreIndexes {
         return mongo.find(Query.query(where("_id").in(ids)), OfferDocument.class);
     }
 
+    Set<PeerName> ownersAmong(Collection<PeerName> names) {
+        Query query =
+                Query.query(where("owner").in(names.stream().map(PeerName::key).toList()));
+        return mongo.findDistinct(query, "owner", OFFERS, String.class).stream()
+                .map(PeerName::of)
+                .collect(Collectors.toSet());
+    }
+
     /** Inserts those that are not there, and returns the ids of those that are. */
     Set<String> insertMissing(List<OfferDocument> offers) {
         return BulkInsert.missingEntities(mongo, OFFERS, offers);

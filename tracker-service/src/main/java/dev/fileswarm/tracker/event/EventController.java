@@ -37,6 +37,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/events")
 class EventController {
+    /** A preference (RFC 7240) instead of a parameter, because earlier trackers refuse unknown parameters. */
+    private static final String NARROW_PRESENCE = "narrow-presence";
+
     private final Feed feed;
     private final Streams streams;
     private final Replay replay;
@@ -77,7 +80,7 @@ class EventController {
 
                     | event | data |
                     |---|---|
-                    | `ready` | `{trackerId, leaseSeconds}`; always first |
+                    | `ready` | `{trackerId, leaseSeconds, narrowed}`; always first |
                     | `peer-online` | a Peer; also sent when its addresses change |
                     | `peer-offline` | `{name, lastSeenAt}` |
                     | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, batched for up to 250 ms |
@@ -87,7 +90,7 @@ class EventController {
                     | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
                     | `resync` | `{reason}`: events were missed; reload the resources |
                     | `cursor` | `{}`: only advances the event id |
-                    | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced` or `signed-out`; the stream ends |
+                    | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced`, `narrowed` or `signed-out`; the stream ends |
 
                     To resume, send the id of the last event as `Last-Event-ID` to any tracker of the cluster. \
                     Events are kept for about 15 minutes. A keep-alive comment is sent every 10 seconds.
@@ -127,6 +130,12 @@ class EventController {
             @Parameter(description = "Same as `Last-Event-ID`, for clients that cannot set headers.")
                     @RequestParam(required = false)
                     String lastEventId,
+            @Parameter(
+                            description =
+                                    "With `narrow-presence`, a tracker that has more than 100 streams sends presence events only for"
+                                            + " machines that offer files. `ready` says whether it does.")
+                    @RequestHeader(name = "Prefer", required = false)
+                    List<String> preferences,
             Caller caller,
             CallerSession session,
             HttpServletRequest request,
@@ -146,9 +155,12 @@ class EventController {
         Optional<StreamMail> mail = wanted.contains(Topic.MESSAGES)
                 ? Optional.of(new StreamMail(inboxes, Membership.of(member), clock.instant()))
                 : Optional.empty();
+        boolean mayNarrow = preferences != null && preferences.contains(NARROW_PRESENCE);
+        if (mayNarrow && streams.isCrowded()) wanted = Topic.narrowed(wanted);
         EventStream stream = new EventStream(member, session, wanted, watchlist, settings.queue());
         try {
             Feed.Start start = feed.join(stream);
+            if (mayNarrow && wanted.contains(Topic.PRESENCE)) streams.narrowWhenCrowded(stream);
             serve(stream, mail, start, lastEventIdHeader == null ? lastEventId : lastEventIdHeader, response);
 
         } finally {
@@ -175,7 +187,8 @@ class EventController {
         describe(response);
         OutputStream out = response.getOutputStream();
         StreamLoop loop = new StreamLoop(stream, mail, watch, events, out, settings.heartbeat());
-        EventViews.Ready ready = new EventViews.Ready(cluster.trackerId(), Peers.LEASE.toSeconds());
+        EventViews.Ready ready = new EventViews.Ready(
+                cluster.trackerId(), Peers.LEASE.toSeconds(), stream.topics().contains(Topic.OFFERERS));
         Optional<FeedCursor> from =
                 lastEventId == null || lastEventId.isEmpty() ? Optional.empty() : replay.resumable(lastEventId, start);
         loop.begin(ready, from.orElse(start.cursor()));

@@ -10,7 +10,7 @@ import java.util.List;
 final class EventViews {
     private EventViews() {}
 
-    record Ready(String trackerId, long leaseSeconds) {}
+    record Ready(String trackerId, long leaseSeconds, boolean narrowed) {}
 
     record PeerOffline(String name, Instant lastSeenAt) {}
 

@@ -7,7 +7,8 @@ enum Goodbye {
     SHUTTING_DOWN,
     TOO_SLOW,
     REPLACED,
-    SIGNED_OUT;
+    SIGNED_OUT,
+    NARROWED;
 
     String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -65,7 +65,10 @@ class Renderer {
         Set<PeerName> named = new HashSet<>();
         batch.events().forEach(event -> named.addAll(namedIn(event)));
         Map<PeerName, PeerInfo> known = peers.findAll(named);
-        One one = new One(known, blocks.hiding(known.values(), isReader), isReader, audience);
+        boolean needsOfferers = !named.isEmpty()
+                && audience.stream().anyMatch(stream -> stream.topics().contains(Topic.OFFERERS));
+        Set<PeerName> offerers = needsOfferers ? offers.ownersAmong(named) : Set.of();
+        One one = new One(known, offerers, blocks.hiding(known.values(), isReader), isReader, audience);
         long number = batch.first();
         for (FeedEvent event : batch.events())
             one.add(event, before.with(batch.tracker(), ++number).text());
@@ -92,16 +95,19 @@ class Renderer {
         private final Rendering rendering = new Rendering();
         private final Map<PeerName, Boolean> toldOnline = new LinkedHashMap<>();
         private final Map<PeerName, PeerInfo> known;
+        private final Set<PeerName> offerers;
         private final Map<PeerName, Set<PeerName>> hiding;
         private final Predicate<PeerName> isReader;
         private final Collection<EventStream> audience;
 
         One(
                 Map<PeerName, PeerInfo> known,
+                Set<PeerName> offerers,
                 Map<PeerName, Set<PeerName>> hiding,
                 Predicate<PeerName> isReader,
                 Collection<EventStream> audience) {
             this.known = known;
+            this.offerers = offerers;
             this.hiding = hiding;
             this.isReader = isReader;
             this.audience = audience;
@@ -132,7 +138,12 @@ class Renderer {
             String text = presence.online()
                     ? online(peer, cursor)
                     : offline(presence.name(), peer == null ? presence.at() : peer.lastSeenAt(), cursor);
-            rendering.toAll(Topic.PRESENCE, text, hiddenFrom(presence.name()));
+            presenceOf(presence.name(), text);
+        }
+
+        private void presenceOf(PeerName name, String text) {
+            rendering.toAll(Topic.PRESENCE, text, hiddenFrom(name));
+            if (offerers.contains(name)) rendering.toAll(Topic.OFFERERS, text, hiddenFrom(name));
         }
 
         void correctPresence(String cursor) {
@@ -140,7 +151,7 @@ class Renderer {
                 PeerInfo now = known.get(name);
                 if (now == null || now.online() == online) return;
                 String text = now.online() ? online(now, cursor) : offline(now.name(), now.lastSeenAt(), cursor);
-                rendering.toAll(Topic.PRESENCE, text, hiddenFrom(name));
+                presenceOf(name, text);
             });
         }
 
@@ -200,6 +211,7 @@ class Renderer {
             PeerInfo seen = blocks.sightOf(sight.reader()).see(peer);
             String text = seen.online() ? online(seen, cursor) : offline(seen.name(), seen.lastSeenAt(), cursor);
             rendering.toEach(Topic.PRESENCE, Map.of(sight.reader(), text));
+            if (offerers.contains(sight.name())) rendering.toEach(Topic.OFFERERS, Map.of(sight.reader(), text));
         }
 
         private Set<PeerName> hiddenFrom(PeerName name) {

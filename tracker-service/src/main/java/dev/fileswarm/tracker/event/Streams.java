@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.springframework.context.ApplicationContext;
@@ -21,7 +22,11 @@ import org.springframework.stereotype.Component;
 class Streams {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
+    /** Sending every presence change to every stream costs the square of their number, which is negligible up to here. */
+    private static final int CROWDED_AT_STREAMS = 100;
+
     private final Map<String, EventStream> bySession = new ConcurrentHashMap<>();
+    private final Set<EventStream> narrowable = ConcurrentHashMap.newKeySet();
     private final Map<Goodbye, Counter> ended = new EnumMap<>(Goodbye.class);
     private final FeedSettings settings;
     private final ApplicationContext context;
@@ -60,9 +65,26 @@ class Streams {
         EventStream old = bySession.put(stream.session().id(), stream);
         if (old != null) old.end(Goodbye.REPLACED);
         if (closing) stream.end(Goodbye.SHUTTING_DOWN);
+        narrowIfCrowded();
+    }
+
+    /** Whether a further stream should be narrowed, if its client allows that. */
+    boolean isCrowded() {
+        return bySession.size() >= CROWDED_AT_STREAMS;
+    }
+
+    /** Ends the stream once this tracker is crowded. Its client then resumes with a narrowed one. */
+    void narrowWhenCrowded(EventStream stream) {
+        narrowable.add(stream);
+        narrowIfCrowded();
+    }
+
+    private void narrowIfCrowded() {
+        if (bySession.size() > CROWDED_AT_STREAMS) narrowable.forEach(stream -> stream.end(Goodbye.NARROWED));
     }
 
     void remove(EventStream stream) {
+        narrowable.remove(stream);
         bySession.remove(stream.session().id(), stream);
         stream.ending().ifPresent(reason -> ended.get(reason).increment());
     }

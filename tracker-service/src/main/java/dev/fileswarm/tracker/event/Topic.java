@@ -3,7 +3,6 @@ package dev.fileswarm.tracker.event;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.FieldProblem;
 import dev.fileswarm.tracker.problem.ProblemException;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,9 +15,13 @@ enum Topic {
     FILES,
     MESSAGES,
     INTRODUCTIONS,
-    ROLLOUTS;
+    ROLLOUTS,
+    /** The presence of machines that offer files. Clients cannot name it: it replaces {@link #PRESENCE} on a narrowed stream. */
+    OFFERERS;
 
-    private static final String ALL = Arrays.stream(values()).map(Topic::text).collect(Collectors.joining(", "));
+    private static final Set<Topic> SELECTABLE = EnumSet.complementOf(EnumSet.of(OFFERERS));
+
+    private static final String ALL = SELECTABLE.stream().map(Topic::text).collect(Collectors.joining(", "));
 
     String text() {
         return name().toLowerCase(Locale.ROOT);
@@ -26,12 +29,18 @@ enum Topic {
 
     /** All of them where none is named. */
     static Set<Topic> parse(List<String> texts) {
-        if (texts == null || texts.isEmpty()) return EnumSet.allOf(Topic.class);
+        if (texts == null || texts.isEmpty()) return EnumSet.copyOf(SELECTABLE);
         return texts.stream().map(Topic::parse).collect(Collectors.toCollection(() -> EnumSet.noneOf(Topic.class)));
     }
 
+    static Set<Topic> narrowed(Set<Topic> topics) {
+        return topics.stream()
+                .map(topic -> topic == PRESENCE ? OFFERERS : topic)
+                .collect(Collectors.toSet());
+    }
+
     private static Topic parse(String text) {
-        return Arrays.stream(values())
+        return SELECTABLE.stream()
                 .filter(topic -> topic.text().equals(text))
                 .findFirst()
                 .orElseThrow(() -> {
