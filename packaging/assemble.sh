@@ -93,7 +93,7 @@ write_properties() {
     printf 'version=%s\nplatform=%s\n' "$version" "$2" >"$1/lib/package.properties"
 }
 
-# add_help FOLDER: the completions and the man page.
+# add_help FOLDER: the completions, the man page and the alert rules.
 add_help() (
     export FILESWARM_JAVA_HOME="$java_home" FILESWARM_NO_TRAIN=1
     launcher=$1/bin/fileswarm
@@ -107,7 +107,7 @@ add_help() (
         printf '%s\n' "$help" | sed -e 's/\\/\\e/g' -e 's/-/\\-/g' -e 's/^/\\\&/'
         sed '1,/^@HELP@$/d' "$root/packaging/fileswarm.1"
     } >man/man1/fileswarm.1
-    cp "$root/LICENSE" doc/fileswarm/
+    cp "$root/LICENSE" "$root/packaging/prometheus/alerts.yml" doc/fileswarm/
 )
 
 # add_licences FOLDER: each program's libraries with their licences. The libraries' jars keep their own notices.

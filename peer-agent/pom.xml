@@ -66,6 +66,10 @@
             <artifactId>zstd-jni</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.nayuki</groupId>
             <artifactId>qrcodegen</artifactId>
         </dependency>

@@ -181,6 +181,7 @@ class ArchitectureTest {
                             "store",
                             "tracker",
                             "model")),
+            Map.entry("metrics", Set.of("service", "subscription")),
             Map.entry(
                     "gateway.cache",
                     Set.of(
@@ -258,7 +259,7 @@ class ArchitectureTest {
                     Set.of("cli.access", "cli.home", "cli.output", "cli.process", "shell", "service", "tracker")),
             topic("account", "shell", "localapi", "daemon", "store", "transfer", "transport"),
             topic("gateway", "cli.command.agent", "gateway"),
-            topic("agent", "gateway", "demo", "page", "localapi", "daemon", "transport", "transport.tcp"),
+            topic("agent", "gateway", "metrics", "demo", "page", "localapi", "daemon", "transport", "transport.tcp"),
             topic("rollout", "rollout", "localapi"),
             topic(
                     "share",
@@ -341,10 +342,11 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheLocalApiThePageAndTheGatewayKnowTheHttpServer() {
+    void onlyPackagesThatServeHttpKnowTheHttpServer() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + ".localapi..", ROOT + ".page..", ROOT + ".gateway..")
+                .resideOutsideOfPackages(
+                        ROOT + ".localapi..", ROOT + ".page..", ROOT + ".gateway..", ROOT + ".metrics..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("io.javalin..", "org.eclipse.jetty.."))
                 .check(CLASSES);

@@ -19,6 +19,7 @@ import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.GatewayService;
+import dev.fileswarm.agent.service.GatewayUsage;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.SignedLink;
@@ -30,6 +31,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +47,8 @@ public final class Gateways implements GatewayService, AutoCloseable {
             IndexCache indexes,
             Transfers transfers) {}
 
-    private record Running(GatewaySettings settings, Address address, Links links, ContentReader reader) {}
+    private record Running(
+            GatewaySettings settings, Address address, Links links, ContentReader reader, GatewayServer server) {}
 
     private final AgentSettings agent;
     private final Parts parts;
@@ -108,7 +111,8 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     new FilesRoute(offers, reader, times),
                     new ArtifactsRoute(artifacts, parts.tracker().artifacts(), times),
                     new HubRoutes(artifacts, settings.trusted(), times));
-            int port = opened.add(GatewayServer.start(settings, token, routes)).port();
+            GatewayServer server = opened.add(GatewayServer.start(settings, token, routes));
+            int port = server.port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
             Links links = new Links(
                     url,
@@ -117,7 +121,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     offers,
                     parts.artifacts());
             Address address = new Address(url, port, folder.tokenFile());
-            running = new Running(settings, address, links, reader);
+            running = new Running(settings, address, links, reader, server);
             return address;
         } finally {
             if (!isRunning()) close();
@@ -138,6 +142,11 @@ public final class Gateways implements GatewayService, AutoCloseable {
 
     boolean isRunning() {
         return running != null;
+    }
+
+    Optional<GatewayUsage> usage() {
+        return Optional.ofNullable(running)
+                .map(gateway -> gateway.reader().usage(gateway.server().requests()));
     }
 
     long cacheBytes() {

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ChatMessage;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.GatewayUsage;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.service.Transports;
@@ -50,6 +51,11 @@ record Monitor(
     @Override
     public long gatewayCacheBytes() {
         return gateways.cacheBytes();
+    }
+
+    @Override
+    public Optional<GatewayUsage> gatewayUsage() {
+        return gateways.usage();
     }
 
     @Override

@@ -3,7 +3,9 @@ package dev.fileswarm.agent.gateway;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -26,10 +28,12 @@ public final class GatewayServer implements AutoCloseable {
 
     private final Server server;
     private final int port;
+    private final Map<Integer, Long> requests;
 
-    private GatewayServer(Server server, int port) {
+    private GatewayServer(Server server, int port, Map<Integer, Long> requests) {
         this.server = server;
         this.port = port;
+        this.requests = requests;
     }
 
     /** Starts listening. A request goes to the first route that takes it. */
@@ -45,6 +49,8 @@ public final class GatewayServer implements AutoCloseable {
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(settings.bounds().connections(), server));
         server.setHandler(new Dispatcher(new AccessControl(settings, token), settings.url(), routes));
+        Map<Integer, Long> requests = new ConcurrentHashMap<>();
+        server.setRequestLog((_, response) -> requests.merge(response.getStatus(), 1L, Long::sum));
         try {
             connector.open();
         } catch (IOException e) {
@@ -56,7 +62,7 @@ public final class GatewayServer implements AutoCloseable {
                     "choose another with --port and --bind, or with \"gateway-port\" and \"gateway-bind\" in config.toml");
         }
         LifeCycle.start(server);
-        return new GatewayServer(server, connector.getLocalPort());
+        return new GatewayServer(server, connector.getLocalPort(), requests);
     }
 
     private static ServerConnector connector(Server server, GatewaySettings settings) throws AgentException {
@@ -82,6 +88,11 @@ public final class GatewayServer implements AutoCloseable {
 
     public int port() {
         return port;
+    }
+
+    /** The number of finished requests, by HTTP status. */
+    public Map<Integer, Long> requests() {
+        return Map.copyOf(requests);
     }
 
     /** Breaks the open connections. */

@@ -19,6 +19,9 @@ public interface AgentMonitor {
     /** Returns the space that the gateway's cache takes, or 0 while no gateway runs. */
     long gatewayCacheBytes();
 
+    /** Empty while no gateway runs. */
+    Optional<GatewayUsage> gatewayUsage();
+
     /** Returns a number that changes whenever {@link PeopleService#table} does. */
     long tableRevision();
 

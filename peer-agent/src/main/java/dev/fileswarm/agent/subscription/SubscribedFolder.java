@@ -41,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class SubscribedFolder implements AutoCloseable {
     static final String OWN_FOLDER = ".fileswarm";
-    private static final String CURRENT = "current";
+    static final String CURRENT = "current";
     private static final Pattern OWN_LINK = Pattern.compile("versions/v([1-9][0-9]{0,14})");
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -42,6 +42,8 @@ public final class Config {
             "bind",
             "limit-down",
             "limit-up",
+            "metrics-bind",
+            "metrics-port",
             "port-range",
             "proxy",
             "compression",

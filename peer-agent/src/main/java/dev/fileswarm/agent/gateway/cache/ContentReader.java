@@ -5,13 +5,16 @@ import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.GatewayUsage;
 import dev.fileswarm.agent.time.Timers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
 import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.io.RetainableByteBuffer;
@@ -55,6 +58,7 @@ public final class ContentReader implements AutoCloseable {
     private final ByteBufferPool buffers =
             new ArrayByteBufferPool(0, BUFFER_BYTES, BUFFER_BYTES, -1, 0, MAX_POOLED_BYTES);
     private final Timers maintenance;
+    private final RangeCopy.Counters counters = new RangeCopy.Counters(new LongAdder(), new LongAdder());
 
     /** Opens the cache and starts seeding it. The scratch folder takes chunks until they are verified. */
     public ContentReader(Path cacheFolder, Path scratchFolder, long cacheBytes, Timeouts timeouts, Swarm swarm)
@@ -79,7 +83,7 @@ public final class ContentReader implements AutoCloseable {
         long end = offset + lengthBytes;
         RetainableByteBuffer buffer = buffers.acquire(BUFFER_BYTES, /* direct= */ true);
         try (ReadWindow window = new ReadWindow(cache, content, content.layout().chunkAt(end - 1))) {
-            new RangeCopy(content, swarm.library(), fetches, window, timeouts)
+            new RangeCopy(content, swarm.library(), fetches, window, timeouts, counters)
                     .copy(offset, end, buffer.getByteBuffer(), sink);
         } finally {
             buffer.release();
@@ -99,6 +103,16 @@ public final class ContentReader implements AutoCloseable {
     /** Returns the space that the cache takes, including what is reserved for chunks on their way. */
     public long cacheBytes() {
         return cache.usedBytes();
+    }
+
+    /** Adds the cache's figures to the server's count of requests. */
+    public GatewayUsage usage(Map<Integer, Long> requests) {
+        return new GatewayUsage(
+                requests,
+                counters.hitBytes().sum(),
+                counters.missBytes().sum(),
+                cache.usedBytes(),
+                cache.capacityBytes());
     }
 
     private void maintain() {

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
+import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,36 +26,50 @@ import org.slf4j.LoggerFactory;
 final class RangeCopy {
     private static final Logger log = LoggerFactory.getLogger(RangeCopy.class);
 
+    /** Counts bytes by whether the agent held them when their copy began. */
+    record Counters(LongAdder hitBytes, LongAdder missBytes) {}
+
     private final ContentId content;
     private final ChunkLayout layout;
     private final Library library;
     private final Fetches fetches;
     private final ReadWindow window;
     private final ContentReader.Timeouts timeouts;
+    private final Counters counters;
     private boolean hasSent;
 
-    RangeCopy(ContentId content, Library library, Fetches fetches, ReadWindow window, ContentReader.Timeouts timeouts) {
+    RangeCopy(
+            ContentId content,
+            Library library,
+            Fetches fetches,
+            ReadWindow window,
+            ContentReader.Timeouts timeouts,
+            Counters counters) {
         this.content = content;
         this.layout = content.layout();
         this.library = library;
         this.fetches = fetches;
         this.window = window;
         this.timeouts = timeouts;
+        this.counters = counters;
     }
 
     /** Copies the bytes from {@code start} up to {@code end} through a buffer of at least one block. */
     void copy(long start, long end, ByteBuffer buffer, ContentReader.Sink sink)
             throws AgentException, IOException, InterruptedException {
+        ChunkSet heldAtStart = library.held(content).copy();
         long position = start;
         while (position < end) {
             ChunkIndex chunk = layout.chunkAt(position);
             if (window.moveTo(chunk, library.held(content))) fetches.of(content).wake();
             long endInChunk = Math.min(end, layout.chunkOffset(chunk) + layout.chunkLength(chunk));
+            LongAdder counter = heldAtStart.contains(chunk) ? counters.hitBytes() : counters.missBytes();
             while (position < endInChunk) {
                 BlockRun run = runAt(chunk, position, endInChunk, buffer.capacity());
                 long runStart = layout.offsetOf(run);
                 long next = Math.min(endInChunk, runStart + layout.lengthOf(run));
                 if (!tryRead(run, buffer)) awaitAndRead(run, buffer);
+                counter.add(next - position);
                 sink.write(buffer.limit((int) (next - runStart)).position((int) (position - runStart)));
                 hasSent = true;
                 position = next;

@@ -13,11 +13,14 @@ import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.daemon.Agent;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.localapi.LocalApi;
+import dev.fileswarm.agent.metrics.AgentMetrics;
+import dev.fileswarm.agent.metrics.MetricsServer;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.GatewayService;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +60,7 @@ public abstract class AgentCommand extends Command {
             throws IOException, AgentException, InterruptedException {
         PeerName peer = chooseName(name);
         PortRange ports = portRange == null ? null : PortRange.parse(portRange, "--port-range");
+        Optional<InetSocketAddress> metrics = MetricsAddress.configured(config());
         CountDownLatch closed = new CountDownLatch(1);
         try {
             try (Agent agent = start(peer, ports, bind)) {
@@ -65,7 +69,8 @@ public abstract class AgentCommand extends Command {
                 if (gateway.isPresent())
                     reportGateway(gateway.get(), agent.gateway().start(gateway.get()));
                 agent.gateway().becomeLongLived();
-                try (LocalApi _ = OwnAgent.serve(agent, home())) {
+                try (MetricsServer _ = metrics.isPresent() ? serveMetrics(agent, metrics.get()) : null;
+                        LocalApi _ = OwnAgent.serve(agent, home())) {
                     if (UntilStopped.run(agent, () -> agent.awaitOnline(ANSWER_LIMIT))) serve(agent, peer);
                 }
             }
@@ -75,6 +80,12 @@ public abstract class AgentCommand extends Command {
         say(peer + " is offline");
         output().result(Map.of("name", peer));
         return ExitStatus.OK;
+    }
+
+    private MetricsServer serveMetrics(Agent agent, InetSocketAddress address) throws AgentException {
+        MetricsServer server = MetricsServer.start(address, new AgentMetrics(agent, agent.monitor(), agent::isOnline));
+        say("the metrics are at " + server.url());
+        return server;
     }
 
     /** Fails if an option was given that an agent takes only when it starts. */

@@ -78,6 +78,7 @@ final class Examination {
     private Finding home() throws IOException, AgentException {
         AgentSettings settings = settings();
         GatewayOptions.configured(invocation);
+        MetricsAddress.configured(invocation.config());
         invocation.config().sharedFolder(); // no agent needs it, but offer does
         if (!Files.exists(home.folder())) {
             return Finding.fine("home", home.folder() + " is not there yet; fileswarm register NAME makes it")

@@ -1,0 +1,59 @@
+# promtool test rules alerts-test.yml
+rule_files: [alerts.yml]
+tests:
+  - name: restarts, a paused rollout and rare errors raise no alert
+    interval: 1m
+    input_series:
+      - series: 'up{job="fileswarm-tracker"}'
+        values: 1x90
+      - series: 'up{job="fileswarm-agent"}'
+        values: 1x88 0 0
+      - series: 'fileswarm_rollouts{phase="halted",instance="a"}'
+        values: 0x90
+      - series: 'fileswarm_agent_tracker_connected'
+        values: 1x90
+      - series: 'fileswarm_agent_ready'
+        values: 1x60 0x29
+      - series: 'fileswarm_agent_subscription_state{state="failed"}'
+        values: 0x90
+      - series: 'fileswarm_agent_gateway_requests_total{status="200"}'
+        values: 0+100x90
+      - series: 'fileswarm_agent_gateway_requests_total{status="503"}'
+        values: 0+1x90
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 90m
+        exp_samples: []
+
+  - name: each lasting problem raises one alert
+    interval: 1m
+    input_series:
+      - series: 'up{job="fileswarm-tracker"}'
+        values: 0x90
+      - series: 'up{job="fileswarm-agent"}'
+        values: 0x90
+      - series: 'fileswarm_rollouts{phase="halted",instance="a"}'
+        values: 1x90
+      - series: 'fileswarm_rollouts{phase="halted",instance="b"}'
+        values: 1x90
+      - series: 'fileswarm_agent_tracker_connected'
+        values: 0x90
+      - series: 'fileswarm_agent_ready'
+        values: 0x90
+      - series: 'fileswarm_agent_subscription_state{state="failed"}'
+        values: 1x90
+      - series: 'fileswarm_agent_gateway_requests_total{status="200"}'
+        values: 0+100x90
+      - series: 'fileswarm_agent_gateway_requests_total{status="503"}'
+        values: 0+10x90
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 90m
+        exp_samples:
+          - { labels: '{alertname="FileswarmTrackerDown"}', value: 1 }
+          - { labels: '{alertname="FileswarmRolloutHalted"}', value: 1 }
+          - { labels: '{alertname="FileswarmAgentDown"}', value: 1 }
+          - { labels: '{alertname="FileswarmAgentDisconnected"}', value: 1 }
+          - { labels: '{alertname="FileswarmAgentNotReady"}', value: 1 }
+          - { labels: '{alertname="FileswarmSubscriptionFailed"}', value: 1 }
+          - { labels: '{alertname="FileswarmGatewayErrors"}', value: 1 }

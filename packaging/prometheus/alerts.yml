@@ -1,0 +1,58 @@
+# Prometheus alert rules for Fileswarm. They expect the jobs "fileswarm-tracker" and "fileswarm-agent".
+groups:
+  - name: fileswarm-tracker
+    rules:
+      - alert: FileswarmTrackerDown
+        expr: up{job="fileswarm-tracker"} == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The tracker at {{ $labels.instance }} does not answer.'
+      - alert: FileswarmRolloutHalted
+        expr: max by (job) (fileswarm_rollouts{phase="halted"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A rollout has halted. Run "fileswarm rollout list".'
+
+  - name: fileswarm-agent
+    rules:
+      - alert: FileswarmAgentDown
+        expr: up{job="fileswarm-agent"} == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The agent at {{ $labels.instance }} does not answer.'
+      - alert: FileswarmAgentDisconnected
+        expr: fileswarm_agent_tracker_connected == 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} gets no updates from the tracker. Run "fileswarm doctor" there.'
+      - alert: FileswarmAgentNotReady
+        expr: fileswarm_agent_ready == 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} has a subscription without a live version.'
+      - alert: FileswarmSubscriptionFailed
+        expr: fileswarm_agent_subscription_state{state="failed"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.artifact }} failed on {{ $labels.instance }}. Run "fileswarm subscriptions" there.'
+      - alert: FileswarmGatewayErrors
+        expr: |
+          sum without (status) (rate(fileswarm_agent_gateway_requests_total{status=~"5.."}[5m]))
+            / sum without (status) (rate(fileswarm_agent_gateway_requests_total[5m])) > 0.05
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The gateway on {{ $labels.instance }} fails over 5% of its requests.'

@@ -1,0 +1,15 @@
+package dev.fileswarm.agent.service;
+
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What a gateway has done since it started.
+ *
+ * @param requests finished requests, by HTTP status
+ * @param hitBytes bytes that were on this machine when their read began
+ * @param missBytes bytes that had to be fetched first
+ */
+@NullMarked
+public record GatewayUsage(
+        Map<Integer, Long> requests, long hitBytes, long missBytes, long cacheBytes, long cacheLimitBytes) {}
