@@ -4307,7 +4307,7 @@ paths:
 
         | event | data |
         |---|---|
-        | `ready` | `{trackerId, leaseSeconds}`; always first |
+        | `ready` | `{trackerId, leaseSeconds, narrowed}`; always first |
         | `peer-online` | a Peer; also sent when its addresses change |
         | `peer-offline` | `{name, lastSeenAt}` |
         | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, batched for up to 250 ms |
@@ -4317,7 +4317,7 @@ paths:
         | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
         | `resync` | `{reason}`: events were missed; reload the resources |
         | `cursor` | `{}`: only advances the event id |
-        | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced` or `signed-out`; the stream ends |
+        | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced`, `narrowed` or `signed-out`; the stream ends |
 
         To resume, send the id of the last event as `Last-Event-ID` to any tracker of the cluster. Events are kept for about 15 minutes. A keep-alive comment is sent every 10 seconds.
 
@@ -4365,6 +4365,16 @@ paths:
         required: false
         schema:
           type: string
+      - description: "With `narrow-presence`, a tracker that has more than 100 streams\
+          \ sends presence events only for machines that offer files. `ready` says\
+          \ whether it does."
+        in: header
+        name: Prefer
+        required: false
+        schema:
+          type: array
+          items:
+            type: string
       responses:
         "200":
           content:
