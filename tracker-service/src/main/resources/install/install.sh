@@ -15,6 +15,7 @@ Installs the Fileswarm agent and joins the tracker in FILESWARM_JOIN_LINK.
 
 Options:
   --name NAME    the name to register (default: this machine's host name)
+  --site SITE    label this machine's location, such as berlin
   --prefix DIR   install into DIR/lib/fileswarm and DIR/bin (default: ~/.local, or /usr/local with --system)
   --service      start your agent now and at every boot
   --system       as root: run the agent as a system service with its own account
@@ -38,15 +39,16 @@ matches() { # TEXT PATTERN: whether the text is one line that matches the extend
 }
 
 parse_options() {
-    name='' prefix='' service='' system=''
+    name='' site='' prefix='' service='' system=''
     while [ $# -gt 0 ]; do
         case $1 in
-            --name | --prefix)
+            --name | --site | --prefix)
                 [ -n "${2:-}" ] || fail_usage "$1 needs a value" "append --help to see the options"
-                if [ "$1" = --name ]; then name=$2; else prefix=$2; fi
+                case $1 in --name) name=$2 ;; --site) site=$2 ;; *) prefix=$2 ;; esac
                 shift
                 ;;
             --name=?*) name=${1#*=} ;;
+            --site=?*) site=${1#*=} ;;
             --prefix=?*) prefix=${1#*=} ;;
             --service) service=yes ;;
             --system) service=yes system=yes ;;
@@ -56,8 +58,13 @@ parse_options() {
         esac
         shift
     done
-    if [ -n "$name" ] && ! matches "$name" '[A-Za-z0-9][A-Za-z0-9._-]{0,31}'; then
-        fail_usage "invalid --name" "use up to 32 letters, digits, dots, dashes and underscores, starting with a letter or digit"
+    check_name --name "$name"
+    check_name --site "$site"
+}
+
+check_name() { # OPTION VALUE
+    if [ -n "$2" ] && ! matches "$2" '[A-Za-z0-9][A-Za-z0-9._-]{0,31}'; then
+        fail_usage "invalid $1" "use up to 32 letters, digits, dots, dashes and underscores, starting with a letter or digit"
     fi
 }
 
@@ -227,6 +234,7 @@ host_name() {
 # With --default-name, a home keeps the name that it has, and a name that is taken gets a number.
 join_tracker() {
     if [ -n "$name" ]; then set -- --name "$name"; else set -- "--default-name=$(host_name)"; fi
+    if [ -n "$site" ]; then set -- "$@" --site "$site"; fi
     printf '%s\n' "$link" | fileswarm join - "$@" ||
         fail "Fileswarm is installed, but joining $url failed" "correct the error above and run this line again" $?
 }

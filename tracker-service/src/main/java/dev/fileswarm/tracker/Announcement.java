@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.install.InstallLine;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -8,11 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The banner that a tracker prints when it is ready. Scripts read its labels and wait for its last line.
  *
  * @param certificate null for plain HTTP
+ * @param joinSecret null if the standing invitation has been revoked
  * @param addresses this machine's plausible addresses, the likeliest first
  */
 @NullMarked
@@ -23,7 +26,7 @@ record Announcement(
         OperatorToken operator,
         int port,
         int managementPort,
-        String joinSecret,
+        @Nullable String joinSecret,
         List<HostAddresses.Address> addresses,
         boolean servesAgent) {
     private static final String JOIN_LINK_FILE = "join-link";
@@ -88,6 +91,22 @@ record Announcement(
         return advertised == null ? listeningUrl() : advertised.url(scheme(), port);
     }
 
+    /** Gives the tracker's address to the links of invitations, and to {@code fileswarm admin} on this machine. */
+    void publishAddress(JoinLinks links, DataFolder folder) {
+        String fingerprint = certificate == null ? null : certificate.fingerprintText();
+        // Only --advertise knows the address of a proxy that ends TLS.
+        if (certificate != null
+                || options.advertised() != null
+                || options.trustedProxies().isEmpty()) links.advertise(publicUrl(), fingerprint);
+        String local = urlAt(options.bind().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : options.bind());
+        String pin = fingerprint == null ? "" : "#" + fingerprint;
+        try {
+            folder.writeSecret("addresses", local + pin + "\n" + publicUrl() + pin + "\n");
+        } catch (StartFailure e) {
+            LoggerFactory.getLogger(Announcement.class).warn("fileswarm admin may need --tracker: {}", e.getMessage());
+        }
+    }
+
     private String listeningUrl() {
         boolean anyAddress = options.bind().isAnyLocalAddress() && !addresses.isEmpty();
         return urlAt(anyAddress ? addresses.getFirst().ip() : options.bind());
@@ -120,6 +139,7 @@ record Announcement(
 
     /** Without HTTPS, a proxy usually stands in front, whose address only {@code --advertise} can supply. */
     private List<String> joining() {
+        if (joinSecret == null) return List.of(line("joining", "by invitation only: fileswarm admin invite"));
         List<String> lines = new ArrayList<>();
         if (certificate == null) lines.add(line("join secret", joinSecret));
         if (certificate != null || options.advertised() != null) lines.add(line("join link", link(publicUrl())));
@@ -130,7 +150,7 @@ record Announcement(
     private List<String> alternatives() {
         if (!options.bind().isAnyLocalAddress() || options.advertised() != null || addresses.size() < 2)
             return List.of();
-        boolean withLinks = !options.isOpen() && certificate != null;
+        boolean withLinks = !options.isOpen() && certificate != null && joinSecret != null;
         List<String> lines = new ArrayList<>();
         for (HostAddresses.Address address : addresses.subList(1, addresses.size())) {
             String url = urlAt(address.ip());
@@ -142,7 +162,7 @@ record Announcement(
 
     /** Returns the line that sets up a new machine, if this tracker has an agent to serve and other machines can reach it. */
     private List<String> installing() {
-        if (!servesAgent || options.isPrivate()) return List.of();
+        if (!servesAgent || options.isPrivate() || (joinSecret == null && !options.isOpen())) return List.of();
         String fingerprint = certificate == null ? null : certificate.fingerprintText();
         return List.of(line("install", InstallLine.of(publicUrl(), fingerprint, options.isOpen() ? null : joinSecret)));
     }

@@ -1,10 +1,11 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import dev.fileswarm.tracker.install.AgentArchives;
-import dev.fileswarm.tracker.peer.Cluster;
 import dev.fileswarm.tracker.peer.HalfDoneRemovals;
 import dev.fileswarm.tracker.peer.Operators;
+import dev.fileswarm.tracker.peer.StandingInvitation;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -94,16 +95,18 @@ final class TrackerProcess implements AutoCloseable {
         started.getBean(Operators.class).admit(operator.text());
         // Whoever asked for one had no answer and may look now: what it sees is to be so for good.
         if (store != null) started.getBean(HalfDoneRemovals.class).finish();
-        return new Announcement(
+        Announcement ready = new Announcement(
                 options,
                 data.path(),
                 certificate,
                 operator,
                 ((WebServerApplicationContext) started).getWebServer().getPort(),
                 started.getEnvironment().getRequiredProperty("local.management.port", Integer.class),
-                started.getBean(Cluster.class).joinSecret(),
+                started.getBean(StandingInvitation.class).secret().orElse(null),
                 HostAddresses.plausible(),
                 started.getBean(AgentArchives.class).isAvailable());
+        ready.publishAddress(started.getBean(JoinLinks.class), data);
+        return ready;
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
+import dev.fileswarm.tracker.peer.StandingInvitation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,9 +61,21 @@ class ReleasedJournalTest {
     }
 
     @Test
-    void the_tracker_responds_as_the_release_did() {
+    void the_tracker_responds_as_the_release_did() throws IOException {
         try (TestTracker tracker = release.startOn(store.connectionString() + "/" + Options.DATABASE)) {
             release.assertRespondsAsReleased(tracker);
+            assertKeepsTheJoinLink(tracker);
         }
+    }
+
+    private void assertKeepsTheJoinLink(TestTracker tracker) throws IOException {
+        String secret = tracker.bean(StandingInvitation.class).secret().orElseThrow();
+        String withoutCheck = secret.substring(0, secret.length() - 4);
+        assertThat(release.collections().getDocument("cluster").toJson()).contains(withoutCheck);
+
+        new TestInvitation(tracker.api(), "standing", secret).join("newcomer");
+
+        Api operator = tracker.api().as(tracker.operatorToken());
+        assertThat(operator.get("/api/v1/members/ann").at("/invitation/used")).isEqualTo("1");
     }
 }

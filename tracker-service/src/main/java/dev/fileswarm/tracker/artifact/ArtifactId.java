@@ -36,6 +36,12 @@ public record ArtifactId(PeerName owner, String name) {
         return String.join(SEPARATOR, name.toLowerCase(Locale.ROOT), owner.key(), name);
     }
 
+    /** The inverse of {@link #key}, with the owner in lower case. */
+    static ArtifactId ofKey(String key) {
+        String[] parts = key.split(SEPARATOR, 3);
+        return new ArtifactId(PeerName.of(parts[1]), parts[2]);
+    }
+
     /** A version's id in the store. The versions of an artifact are adjacent, newest first. */
     String versionKey(long number) {
         return String.format(Locale.ROOT, "%s/%s/%019d", owner.key(), name, Long.MAX_VALUE - number);

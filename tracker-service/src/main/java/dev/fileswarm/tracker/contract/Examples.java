@@ -76,6 +76,9 @@ final class Examples {
                 List.of(new Body("ports", "Change both ports", Map.of("tcpPort", 55001, "udpPort", 55001)));
             case "setExtraAddresses" ->
                 List.of(new Body("none", "Clear the extra addresses", Map.of("addresses", List.of())));
+            case "reportStatus" -> List.of(new Body("site", "A machine in Berlin", Map.of("site", "berlin")));
+            case "createInvitation" ->
+                List.of(new Body("group", "Ten machines of one group", Map.of("uses", 10, "groups", List.of("gpu"))));
             case "heartbeat" -> List.of(new Body("alive", "Renew the lease", Map.of("epoch", 1, "sequence", 1)));
             case "offer" ->
                 List.of(new Body(
@@ -206,7 +209,7 @@ final class Examples {
             case "number" -> 1;
             case "tag" -> "latest";
             case "content" -> CONTENT;
-            case "q" -> "hello";
+            case "q" -> operationId.equals("listMembers") ? null : "hello";
             case "prefix" -> CONTENT.substring(0, 8);
             case "since" -> "PT10M";
 

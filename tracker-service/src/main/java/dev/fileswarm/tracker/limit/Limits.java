@@ -5,6 +5,7 @@ import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caches;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
+import io.github.bucket4j.EstimationProbe;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -78,9 +79,21 @@ public class Limits {
                                 .withNanosecondPrecision()
                                 .build());
         ConsumptionProbe taken = bucket.tryConsumeAndReturnRemaining(Math.min(count, most));
-        if (taken.isConsumed()) return;
-        Duration wait = Duration.ofNanos(taken.getNanosToWaitForRefill()).plusMillis(999);
-        throw ProblemException.tooMany(
+        if (!taken.isConsumed()) throw exceeded(rate, taken.getNanosToWaitForRefill());
+    }
+
+    /** Refuses like {@link #take}, but takes nothing. For a rate that counts only failed attempts. */
+    public void requireRemaining(Rate rate, String key) {
+        Bucket bucket = buckets.get(rate).getIfPresent(key);
+        if (bucket == null) return;
+        EstimationProbe next = bucket.estimateAbilityToConsume(1);
+        if (!next.canBeConsumed()) throw exceeded(rate, next.getNanosToWaitForRefill());
+    }
+
+    private ProblemException exceeded(Rate rate, long waitNanos) {
+        long most = perMinute.get(rate);
+        Duration wait = Duration.ofNanos(waitNanos).plusMillis(999);
+        return ProblemException.tooMany(
                 "Rate limit exceeded: " + most + " per minute (" + nameOf(rate) + "). Try again in " + wait.toSeconds()
                         + " s.",
                 wait);

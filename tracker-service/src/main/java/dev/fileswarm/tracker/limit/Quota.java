@@ -9,6 +9,7 @@ public enum Quota {
     VERSIONS_PER_PEER(100_000),
     TAGS_PER_ARTIFACT(100),
     SUBSCRIPTIONS_PER_PEER(1_000),
+    GROUPS_PER_PEER(100),
     /** Older entries of the audit log are dropped. */
     AUDIT_ENTRIES_PER_ACTION(5_000),
 

@@ -17,6 +17,12 @@ public enum Rate {
     /** The same for one name from one address. Others cannot use it up, so nobody is locked out by strangers. */
     SIGN_INS_PER_NAME(60),
 
+    /** Unknown join secrets from one address. Once it is used up, no secret from there is checked. */
+    WRONG_SECRETS_PER_ADDRESS(20),
+
+    /** Status reports from one name, for each of which the tracker may connect to the agent. */
+    STATUS_REPORTS_PER_PEER(60),
+
     /** Messages to one, from one name. */
     MESSAGES_PER_SENDER(600),
 

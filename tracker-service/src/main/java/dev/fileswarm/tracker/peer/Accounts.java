@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.tracker.invitation.Invitation;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
 import dev.fileswarm.tracker.problem.ErrorCode;
@@ -7,14 +8,11 @@ import dev.fileswarm.tracker.problem.FieldProblem;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.PeerName;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 
 /** Registers names, and lets their owners sign in. A name belongs to the key it was registered with. */
@@ -25,10 +23,8 @@ class Accounts {
     private final Challenges challenges;
     private final Cluster cluster;
     private final Bans bans;
-    private final Presence presence;
-    private final AccessSettings access;
+    private final Admission admission;
     private final Limits limits;
-    private final Clock clock;
 
     Accounts(
             PeerStore peers,
@@ -36,19 +32,15 @@ class Accounts {
             Challenges challenges,
             Cluster cluster,
             Bans bans,
-            Presence presence,
-            AccessSettings access,
-            Limits limits,
-            Clock clock) {
+            Admission admission,
+            Limits limits) {
         this.peers = peers;
         this.sessions = sessions;
         this.challenges = challenges;
         this.cluster = cluster;
         this.bans = bans;
-        this.presence = presence;
-        this.access = access;
+        this.admission = admission;
         this.limits = limits;
-        this.clock = clock;
     }
 
     /** @param created false where the name was the caller's already */
@@ -57,7 +49,6 @@ class Accounts {
     Registered register(RegisterRequest request, CallerHost host, Caller caller) {
         PeerName name = PeerName.of(request.name());
         count(name, host);
-        checkJoinSecret(request.joinSecret());
         try {
             return request.key() == null
                     ? registerKeyless(request, name, host, caller)
@@ -89,34 +80,32 @@ class Accounts {
     private Registered registerKeyless(RegisterRequest request, PeerName name, CallerHost host, Caller caller) {
         refuseWithoutKey(request);
         bans.refuse(name, null);
-        Optional<PeerDocument> taken = insert(name, null);
-        if (taken.isPresent() && !(caller.is(name) && taken.get().key() == null)) throw taken(name);
-        PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
-        return new Registered(taken.isEmpty(), sessions.open(peer, host, 0, 0, request.agentVersion()));
+        Optional<PeerDocument> own =
+                caller.is(name) ? peers.find(name).filter(peer -> peer.key() == null) : Optional.empty();
+        PeerDocument peer = own.or(() -> admission.admit(name, null, admission.check(request.joinSecret(), host), host))
+                .orElseThrow(() -> taken(name));
+        return new Registered(own.isEmpty(), sessions.open(peer, host, 0, 0, request.agentVersion()));
     }
 
+    /** A member's own key needs no invitation and costs no use, so the request can be repeated. */
     private Registered registerKey(RegisterRequest request, PeerName name, CallerHost host) {
         byte[] key = key(request.key());
         requireProof(request);
         bans.refuse(name, key);
+        boolean isMember = member(name, key).isPresent();
+        Invitation invitation = isMember ? null : admission.check(request.joinSecret(), host);
         prove(Purpose.REGISTER, name, key, request.nonce(), request.signature(), request.tcp(), request.udp());
-        Optional<PeerDocument> taken = insert(name, key);
-        if (taken.isPresent() && !Arrays.equals(taken.get().key(), key)) throw taken(name);
-        PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
+        Optional<PeerDocument> admitted = isMember ? Optional.empty() : admission.admit(name, key, invitation, host);
+        PeerDocument peer = admitted.or(() -> member(name, key)).orElseThrow(() -> taken(name));
         return new Registered(
-                taken.isEmpty(), sessions.open(peer, host, request.tcp(), request.udp(), request.agentVersion()));
+                admitted.isPresent(), sessions.open(peer, host, request.tcp(), request.udp(), request.agentVersion()));
     }
 
-    /** Empty when the name was free; else who has it. */
-    private Optional<PeerDocument> insert(PeerName name, byte[] key) {
-        Instant now = clock.instant();
-        try {
-            peers.insert(PeerDocument.joining(name, key, null, List.of(), now));
-            presence.tell(new PeerEvent.Registered(name));
-            return Optional.empty();
-        } catch (DuplicateKeyException e) {
-            return Optional.of(peers.find(name).orElseThrow(() -> taken(name)));
-        }
+    /** The member with this key that has the name, or its ephemeral form. */
+    private Optional<PeerDocument> member(PeerName name, byte[] key) {
+        return peers.findAll(List.of(name, EphemeralName.of(name, key))).stream()
+                .filter(peer -> Arrays.equals(peer.key(), key))
+                .findFirst();
     }
 
     private void prove(
@@ -124,17 +113,6 @@ class Accounts {
         challenges.check(purpose, name, nonce);
         new Proof(purpose, cluster.trackerId(), name, nonce, tcpPort, udpPort).check(key, signature);
         challenges.use(nonce);
-    }
-
-    private void checkJoinSecret(String said) {
-        if (access.open()) return;
-        if (said == null || said.isEmpty())
-            throw new ProblemException(
-                    ErrorCode.JOIN_SECRET_REQUIRED,
-                    "This tracker requires a join secret. Send the part of its join link after the last dot as 'joinSecret'.");
-        if (!cluster.isJoinSecret(said))
-            throw new ProblemException(
-                    ErrorCode.JOIN_SECRET_WRONG, "The join secret is incorrect. Ask the operator for the join link.");
     }
 
     private static void refuseWithoutKey(RegisterRequest request) {

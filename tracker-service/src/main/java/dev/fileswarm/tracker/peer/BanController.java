@@ -1,8 +1,9 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.tracker.audit.AuditAction;
+import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
-import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
@@ -22,14 +23,19 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "operator", description = "Bans. Changes require the operator token from the tracker's data folder.")
+@Tag(
+        name = "operator",
+        description =
+                "Invitations, members, bans and the audit log. The operator token is in the tracker's data folder.")
 @RestController
 @RequestMapping("/api/v1/bans")
 class BanController {
     private final Bans bans;
+    private final AuditLog audit;
 
-    BanController(Bans bans) {
+    BanController(Bans bans, AuditLog audit) {
         this.bans = bans;
+        this.audit = audit;
     }
 
     @Operation(
@@ -56,8 +62,9 @@ class BanController {
     @PutMapping("/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void ban(@PathVariable PeerName name, Caller caller) {
-        requireOperator(caller);
+        Peers.requireOperator(caller);
         bans.ban(name);
+        audit.record(AuditAction.BAN, name.text(), null);
     }
 
     @Operation(
@@ -68,13 +75,8 @@ class BanController {
     @DeleteMapping("/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void lift(@PathVariable PeerName name, Caller caller) {
-        requireOperator(caller);
+        Peers.requireOperator(caller);
         bans.lift(name);
-    }
-
-    private static void requireOperator(Caller caller) {
-        if (!caller.signedIn()) throw ProblemException.notSignedIn();
-        if (!caller.operator())
-            throw new ProblemException(ErrorCode.NOT_ALLOWED, "This operation requires the operator token.");
+        audit.record(AuditAction.UNBAN, name.text(), null);
     }
 }

@@ -7,10 +7,12 @@ import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
@@ -74,6 +76,11 @@ class Bans implements StoreIndexes {
             mongo.remove(Query.query(where("key").is(ban.key())), BanDocument.class);
         mongo.remove(Query.query(where("_id").is(name.key())), BanDocument.class);
         version.change(); // also where there is none: it may be lifted once more because this failed the first time
+    }
+
+    /** The banned names, in lower case. */
+    Set<String> names() {
+        return Plain.distinct(mongo, "bans", "_id");
     }
 
     /** By name; {@code after} may be null. */

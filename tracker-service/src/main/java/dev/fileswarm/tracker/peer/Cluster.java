@@ -1,13 +1,16 @@
 package dev.fileswarm.tracker.peer;
 
+import static org.springframework.data.mongodb.core.query.Criteria.where;
+
 import dev.fileswarm.tracker.store.BulkInsert;
-import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.time.Clock;
+import java.time.Instant;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.data.mongodb.core.MongoOperations;
+import org.springframework.data.mongodb.core.query.Query;
+import org.springframework.data.mongodb.core.query.Update;
 import org.springframework.stereotype.Component;
 
 /** The identity that all trackers of one store share: an id, a key that signs credentials, and secrets. */
@@ -16,10 +19,12 @@ public class Cluster {
     private static final int ID_BYTES = 16;
     private static final int SECRET_BYTES = 32;
 
+    private final MongoOperations mongo;
     private final ClusterDocument document;
     private final PrivateKey privateKey;
 
     Cluster(MongoOperations mongo, Clock clock) {
+        this.mongo = mongo;
         this.document = findOrMake(mongo, clock);
         this.privateKey = Ed25519.privateKey(document.privateKey());
     }
@@ -33,14 +38,24 @@ public class Cluster {
         return Text.of(document.publicKey());
     }
 
-    /** What somebody needs to register at a closed tracker. */
+    /** The secret of the {@link StandingInvitation}. It is read from the store, because any tracker may replace it. */
     public String joinSecret() {
-        return JoinSecret.withCheck(document.joinSecret());
+        return JoinSecret.withCheck(
+                mongo.findById(ClusterDocument.ID, ClusterDocument.class).joinSecret());
     }
 
-    boolean isJoinSecret(String said) {
-        return MessageDigest.isEqual(
-                said.getBytes(StandardCharsets.UTF_8), joinSecret().getBytes(StandardCharsets.UTF_8));
+    /** Returns the new secret. */
+    String replaceJoinSecret() {
+        String random = JoinSecret.random();
+        mongo.updateFirst(
+                Query.query(where("id").is(ClusterDocument.ID)),
+                new Update().set("joinSecret", random),
+                ClusterDocument.class);
+        return JoinSecret.withCheck(random);
+    }
+
+    Instant createdAt() {
+        return document.createdAt();
     }
 
     byte[] challengeSecret() {

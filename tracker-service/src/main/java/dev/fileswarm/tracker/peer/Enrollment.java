@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param invitation the invitation's id; null if an open tracker admitted the member without one
  * @param site the invitation's site
- * @param address the IP address that the member joined from
+ * @param address the IP address that the member joined from, if known
  */
 @NullMarked
 record Enrollment(
         @Nullable String invitation,
         boolean ephemeral,
         @Nullable String site,
-        String address) {}
+        @Nullable String address) {}

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Features {
     static final List<String> NAMES =
-            List.of("writer-keys", "agent-version", "tag-moves", "rollout-batches", "highest-version");
+            List.of("writer-keys", "agent-version", "members", "tag-moves", "rollout-batches", "highest-version");
 
     static final String DESCRIPTION =
             "The optional parts of the API that this tracker implements. Send a field that belongs to"

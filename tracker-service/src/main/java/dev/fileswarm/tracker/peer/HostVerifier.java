@@ -31,6 +31,7 @@ import org.springframework.stereotype.Component;
 @Component
 class HostVerifier {
     private static final int TIMEOUT_MILLIS = 4_000;
+    private static final int MAX_PROBED_ADDRESSES = 3;
     private static final Duration DIAL_RETRY = Duration.ofMillis(TIMEOUT_MILLIS);
 
     /** Dialling is slow and outward: a handful at a time is plenty. */
@@ -41,10 +42,7 @@ class HostVerifier {
 
     void verify(PeerDocument peer, String host, int port, boolean callerIsLocal) {
         try (var _ = dials.take(peer.peerName(), 1)) {
-            InetAddress address = InetAddress.getByName(host);
-            if (!mayDial(address, callerIsLocal) || !hasKey(address, port, peer.key())) throw notVerified(host, port);
-        } catch (IOException e) {
-            throw notVerified(host, port);
+            if (!answers(peer, host, port, callerIsLocal)) throw notVerified(host, port);
         }
     }
 
@@ -59,6 +57,24 @@ class HostVerifier {
                             address -> Optional.of(address).filter(_ -> hasKey(address, peer.tcpPort(), peer.key()))))
                     .flatMap(Optional::stream)
                     .toList();
+        }
+    }
+
+    /** Whether the peer's key answers at one of its listed addresses. */
+    boolean reaches(PeerDocument peer, List<PeerAddress> listed, boolean callerIsLocal) {
+        try (var _ = extraDials.take(peer.peerName(), 1)) {
+            return listed.stream()
+                    .limit(MAX_PROBED_ADDRESSES)
+                    .anyMatch(address -> answers(peer, address.host(), address.tcpPort(), callerIsLocal));
+        }
+    }
+
+    private static boolean answers(PeerDocument peer, String host, int port, boolean callerIsLocal) {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return mayDial(address, callerIsLocal) && hasKey(address, port, peer.key());
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.tracker.audit.AuditAction;
+import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.problem.ProblemException;
@@ -48,15 +50,23 @@ class PeerController {
     private final Peers peers;
     private final Blocks blocks;
     private final Removal removal;
+    private final AuditLog audit;
 
     PeerController(
-            Accounts accounts, Directory directory, Addresses addresses, Peers peers, Blocks blocks, Removal removal) {
+            Accounts accounts,
+            Directory directory,
+            Addresses addresses,
+            Peers peers,
+            Blocks blocks,
+            Removal removal,
+            AuditLog audit) {
         this.accounts = accounts;
         this.directory = directory;
         this.addresses = addresses;
         this.peers = peers;
         this.blocks = blocks;
         this.removal = removal;
+        this.audit = audit;
     }
 
     record AddressRequest(
@@ -94,7 +104,8 @@ class PeerController {
             summary = "Register a name",
             description = "With a key, sign a challenge for the purpose `register`. The name then belongs to that key "
                     + "until it is deregistered, and registering it again signs in (200). A name without a key can "
-                    + "read and send messages, cannot serve files, and expires after 24 hours without use.")
+                    + "read and send messages, cannot serve files, and expires after 24 hours without use. An ephemeral "
+                    + "invitation appends a suffix to the name, so use the name in the response.")
     @Fails({
         ErrorCode.NAME_INVALID,
         ErrorCode.NAME_TAKEN,
@@ -104,6 +115,10 @@ class PeerController {
         ErrorCode.BAD_SIGNATURE,
         ErrorCode.JOIN_SECRET_REQUIRED,
         ErrorCode.JOIN_SECRET_WRONG,
+        ErrorCode.INVITATION_EXPIRED,
+        ErrorCode.INVITATION_USED_UP,
+        ErrorCode.INVITATION_REVOKED,
+        ErrorCode.NAME_NOT_REUSABLE,
         ErrorCode.BANNED
     })
     @ApiResponse(responseCode = "201", description = "Registered and signed in.")
@@ -209,9 +224,10 @@ class PeerController {
         if (name.equals(principal.getAttribute(TokenIntrospector.LEFT)) && removal.repeat(name)) return;
         if (!caller.operator()) requireOwn(name, caller);
         if (!removal.remove(name)) throw Presence.unknown(name);
+        audit.record(caller.operator() ? AuditAction.REMOVE : AuditAction.LEAVE, name.text(), null);
     }
 
-    private static void requireOwn(PeerName name, Caller caller) {
+    static void requireOwn(PeerName name, Caller caller) {
         PeerName own = Peers.nameOf(caller);
         if (!own.equals(name))
             throw new ProblemException(

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
@@ -29,6 +30,8 @@ import org.springframework.stereotype.Repository;
 /** Reads and changes peer documents; every change is one document's, and says what it expects to find. */
 @Repository
 class PeerStore implements StoreIndexes {
+    private static final String EPHEMERAL = "enrollment.ephemeral";
+
     private final MongoOperations mongo;
     private final PeerMemory memory;
     private final Remembered<PeerName, Optional<PeerDocument>> peers;
@@ -88,6 +91,7 @@ class PeerStore implements StoreIndexes {
         // Without a beginning, FerretDB sorts the whole collection for a page.
         all.add(where("id").gt(after == null ? "" : after));
         if (filter.online() != null) all.add(filter.online() ? online(filter, now) : offline(filter, now));
+        if (!Boolean.TRUE.equals(filter.online())) all.add(notVanished(now));
         if (filter.seenSince() != null) {
             all.add(where("lastSeenAt").gte(filter.seenSince()));
             all.add(where("id").nin(filter.hiddenBefore(filter.seenSince())));
@@ -96,6 +100,16 @@ class PeerStore implements StoreIndexes {
         // them for each page.
         Query query = Query.query(new Criteria().andOperator(all)).withHint("_id_");
         return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), PeerDocument.class);
+    }
+
+    /** All records after a name, in order, including those of vanished members. The caller closes the stream. */
+    Stream<PeerDocument> streamAfter(String after) {
+        return mongo.stream(Query.query(where("id").gt(after)).with(Sort.by("id")), PeerDocument.class);
+    }
+
+    private static Criteria notVanished(Instant now) {
+        return new Criteria()
+                .orOperator(where(EPHEMERAL).ne(true), where("leaseUntil").gt(now));
     }
 
     private static Criteria online(PeerFilter filter, Instant now) {
@@ -158,6 +172,24 @@ class PeerStore implements StoreIndexes {
         return changes(name, present(name), update);
     }
 
+    boolean setStatus(PeerName name, MachineStatus status) {
+        return changes(name, present(name), new Update().set("status", status));
+    }
+
+    /** Returns whether the groups have changed. */
+    boolean addGroup(PeerDocument peer, String group) {
+        return changes(
+                peer.peerName(),
+                same(peer).addCriteria(where("groups").ne(group)),
+                new Update().addToSet("groups", group));
+    }
+
+    /** Returns whether the groups have changed. */
+    boolean removeGroup(PeerDocument peer, String group) {
+        return changes(
+                peer.peerName(), same(peer).addCriteria(where("groups").is(group)), new Update().pull("groups", group));
+    }
+
     void endLease(PeerName name, Instant now) {
         Query held = present(name).addCriteria(where("leaseUntil").gt(now));
         changes(name, held, new Update().set("leaseUntil", now).set("lastSeenAt", now));
@@ -192,6 +224,13 @@ class PeerStore implements StoreIndexes {
                 PeerDocument.class);
     }
 
+    List<PeerDocument> ephemeralUnseenSince(Instant since, int count) {
+        return mongo.find(
+                Query.query(where("lastSeenAt").lt(since).and(EPHEMERAL).is(true))
+                        .limit(count),
+                PeerDocument.class);
+    }
+
     List<PeerDocument> leavingSince(Instant since, int count) {
         return mongo.find(Query.query(where("leavingSince").lt(since)).limit(count), PeerDocument.class);
     }
@@ -205,6 +244,27 @@ class PeerStore implements StoreIndexes {
         return changes(peer.peerName(), same(peer), update);
     }
 
+    boolean markLeavingIfOffline(PeerDocument peer, Instant now) {
+        return changes(
+                peer.peerName(),
+                same(peer).addCriteria(where("leaseUntil").lte(now)),
+                new Update().set("leavingSince", now));
+    }
+
+    /** Begins a new {@link Membership} for a record that is leaving, so that nothing stored for the old one counts. */
+    void restartMembership(PeerDocument peer, Instant now) {
+        Instant since =
+                now.isAfter(peer.registeredAt()) ? now : peer.registeredAt().plusMillis(1);
+        changes(
+                peer.peerName(),
+                same(peer),
+                new Update()
+                        .set("registeredAt", since)
+                        .unset("leavingSince")
+                        .unset(PeerDocument.ANNOUNCED_EPOCH)
+                        .unset(PeerDocument.ANNOUNCED_SEQUENCE));
+    }
+
     void remove(PeerDocument peer) {
         mongo.remove(same(peer), PeerDocument.class);
         memory.changed(peer.peerName());
@@ -215,8 +275,8 @@ class PeerStore implements StoreIndexes {
         return Query.query(where("_id").is(peer.id()).and("registeredAt").is(peer.registeredAt()));
     }
 
-    long count() {
-        return mongo.count(new Query(), PeerDocument.class);
+    long count(Instant now) {
+        return mongo.count(Query.query(notVanished(now)), PeerDocument.class);
     }
 
     long countOnline(Instant now) {

@@ -24,7 +24,10 @@ public record PeerView(
         @Schema(
                 description =
                         "The version reported at the last sign-in. Absent for anonymous callers, and for agents before 0.3.0.")
-        String agentVersion) {
+        String agentVersion,
+
+        @Schema(description = "True for a member that vanishes when it stops; otherwise absent.")
+        Boolean ephemeral) {
     public static PeerView of(PeerInfo peer, boolean withAddresses) {
         return new PeerView(
                 peer.name().text(),
@@ -33,6 +36,7 @@ public record PeerView(
                 peer.registeredAt(),
                 peer.lastSeenAt(),
                 withAddresses ? peer.addresses() : null,
-                withAddresses ? peer.agentVersion() : null);
+                withAddresses ? peer.agentVersion() : null,
+                peer.ephemeral() ? true : null);
     }
 }

@@ -92,7 +92,7 @@ public class Peers {
 
     /** Counts the registered peers, online or not. */
     public long countRegistered() {
-        return peers.count();
+        return peers.count(clock.instant());
     }
 
     /** Everybody who is online, some at a time. */
@@ -117,6 +117,13 @@ public class Peers {
             return new ProblemException(
                     ErrorCode.NOT_ALLOWED, "The operator token cannot be used here. Sign in as a peer.");
         });
+    }
+
+    /** Fails unless the request has an operator token. */
+    public static void requireOperator(Caller caller) {
+        if (!caller.signedIn()) throw ProblemException.notSignedIn();
+        if (!caller.operator())
+            throw new ProblemException(ErrorCode.NOT_ALLOWED, "This operation requires the operator token.");
     }
 
     /** The caller as a peer; {@code unknown-peer} when the name was given up a moment ago. */

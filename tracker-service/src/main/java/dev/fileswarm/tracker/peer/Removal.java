@@ -4,6 +4,7 @@ import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.springframework.stereotype.Component;
 
 /**
@@ -43,6 +44,22 @@ class Removal {
 
     /** False when it is gone already; whoever may have taken the name since is left alone. */
     boolean remove(PeerDocument peer) {
+        return end(peer, peers::remove);
+    }
+
+    /** Returns false, and changes nothing, if the member has a lease. */
+    boolean removeIfOffline(PeerDocument peer) {
+        if (!peers.markLeavingIfOffline(peer, clock.instant())) return false;
+        remove(peer);
+        return true;
+    }
+
+    /** Removes everything of an ephemeral member but its record, by which it can return or be banned. */
+    void vanish(PeerDocument peer) {
+        end(peer, ended -> peers.restartMembership(ended, clock.instant()));
+    }
+
+    private boolean end(PeerDocument peer, Consumer<PeerDocument> lastStep) {
         if (!peers.markLeaving(peer, clock.instant())) return false;
         PeerName name = peer.peerName();
         List<String> sessions = tokens.idsOf(name);
@@ -52,7 +69,7 @@ class Removal {
         presence.tell(new PeerEvent.SignedOut(name, null));
         presence.tellOffline(name);
         presence.tell(new PeerEvent.Deregistered(new Membership(name, peer.registeredAt())));
-        peers.remove(peer);
+        lastStep.accept(peer);
         return true;
     }
 }

@@ -12,14 +12,23 @@ class Sessions {
     private final Credentials credentials;
     private final Presence presence;
     private final Bans bans;
+    private final Removal removal;
     private final Clock clock;
 
-    Sessions(PeerStore peers, Tokens tokens, Credentials credentials, Presence presence, Bans bans, Clock clock) {
+    Sessions(
+            PeerStore peers,
+            Tokens tokens,
+            Credentials credentials,
+            Presence presence,
+            Bans bans,
+            Removal removal,
+            Clock clock) {
         this.peers = peers;
         this.tokens = tokens;
         this.credentials = credentials;
         this.presence = presence;
         this.bans = bans;
+        this.removal = removal;
         this.clock = clock;
     }
 
@@ -52,5 +61,6 @@ class Sessions {
         tokens.end(name, token);
         presence.tell(new PeerEvent.SignedOut(name, Tokens.sessionOf(token)));
         presence.end(name);
+        peers.find(name).filter(PeerDocument::isEphemeral).ifPresent(removal::vanish);
     }
 }

@@ -25,6 +25,7 @@ class Sweeper {
     private static final Duration LEASES_COME_LATE = Duration.ofMinutes(1);
 
     static final Duration KEYLESS_LAPSE = Duration.ofHours(24);
+    private static final Duration EPHEMERAL_LAPSE = Duration.ofHours(24);
     private static final Duration REMOVAL_GRACE = Duration.ofSeconds(30);
 
     private final PeerStore peers;
@@ -87,6 +88,9 @@ class Sweeper {
             Instant now = clock.instant();
             if (!storeClock.agrees()) return;
             peers.keylessUnusedSince(now.minus(KEYLESS_LAPSE), AT_A_TIME).forEach(removal::remove);
+            peers.ephemeralUnseenSince(now.minus(EPHEMERAL_LAPSE), AT_A_TIME).stream()
+                    .filter(peer -> !grace.excuses(peer.lastSeenAt(), now))
+                    .forEach(removal::removeIfOffline);
             peers.leavingSince(now.minus(REMOVAL_GRACE), AT_A_TIME).forEach(removal::remove);
             tokens.forgetExpired(now);
         });

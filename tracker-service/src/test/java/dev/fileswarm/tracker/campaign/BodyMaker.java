@@ -70,6 +70,8 @@ final class BodyMaker {
                 schema.path("required").valueStream().map(JsonNode::asString).toList();
         Map<String, Object> object = new LinkedHashMap<>();
         schema.path("properties").propertyStream().forEach(property -> {
+            // It makes the tracker dial the caller, and these peers do not listen.
+            if (property.getKey().equals("probe")) return;
             boolean isThere = required.contains(property.getKey()) || random.nextInt(3) == 0;
             if (isThere) object.put(property.getKey(), value(property.getValue(), property.getKey()));
         });
@@ -100,6 +102,7 @@ final class BodyMaker {
             case "content" -> world.content();
             case "after" -> world.cursor();
             case "state" -> HostileValues.pick(List.of("waiting", "staged", "live", "failed"), random);
+            case "id" -> random.nextBoolean() ? "standing" : "text-" + random.nextInt(20);
             case "sha1" -> "a1".repeat(20);
             case "map" -> "gA";
             // The tracker dials a well-formed host. AddressesTest gives it hosts that the test itself listens on.

@@ -1,0 +1,139 @@
+package dev.fileswarm.tracker.admin;
+
+import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.tracker.invitation.Invitation;
+import dev.fileswarm.tracker.invitation.Invitations;
+import dev.fileswarm.tracker.peer.JoinSecret;
+import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.StandingInvitation;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.Fails;
+import dev.fileswarm.tracker.shared.Caller;
+import dev.fileswarm.tracker.shared.Page;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
+import java.time.Clock;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Creates, lists and revokes invitations. */
+@Tag(name = "operator")
+@RestController
+@RequestMapping("/api/v1")
+class InvitationController {
+    private static final String STANDING = "standing";
+
+    private final Invitations invitations;
+    private final StandingInvitation standing;
+    private final JoinLinks links;
+    private final Clock clock;
+
+    InvitationController(Invitations invitations, StandingInvitation standing, JoinLinks links, Clock clock) {
+        this.invitations = invitations;
+        this.standing = standing;
+        this.links = links;
+        this.clock = clock;
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record IssuedInvitation(
+            @Schema(requiredMode = REQUIRED) InvitationView invitation,
+
+            @Schema(
+                    requiredMode = REQUIRED,
+                    description = "The `joinSecret` for registering. No other response has it.")
+            String secret,
+
+            @Schema(description = "The join link. Absent if the tracker does not know its public address.") @Nullable
+            String link,
+
+            @Schema(description = "A shell command that installs the agent and joins, if the tracker serves one.")
+            @Nullable
+            String installLine) {}
+
+    @Operation(operationId = "createInvitation", summary = "Create an invitation", description = "Feature `members`.")
+    @Fails(ErrorCode.NOT_ALLOWED)
+    @PostMapping("/invitations")
+    @ResponseStatus(HttpStatus.CREATED)
+    IssuedInvitation create(@Valid @RequestBody InvitationRequest request, Caller caller) {
+        Peers.requireOperator(caller);
+        String secret = JoinSecret.forInvitation();
+        return issued(invitations.create(secret, request.terms(clock.instant())), secret);
+    }
+
+    @Operation(
+            operationId = "replaceStandingInvitation",
+            summary = "Replace the tracker's own join link",
+            description = "Revokes the standing invitation and creates another. Members stay.")
+    @Fails(ErrorCode.NOT_ALLOWED)
+    @PostMapping("/standing-invitation")
+    @ResponseStatus(HttpStatus.CREATED)
+    IssuedInvitation replaceStanding(Caller caller) {
+        Peers.requireOperator(caller);
+        String secret = standing.replace();
+        return issued(invitations.withSecret(secret).orElseThrow(), secret);
+    }
+
+    @Operation(operationId = "listInvitations", summary = "List invitations", description = "Sorted by id.")
+    @Fails(ErrorCode.NOT_ALLOWED)
+    @GetMapping("/invitations")
+    Page<InvitationView> list(
+            @RequestParam(required = false) @Nullable Boolean usable,
+            @Parameter(description = "The `next` cursor of the previous page.")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String after,
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            Caller caller) {
+        Peers.requireOperator(caller);
+        Instant now = clock.instant();
+        return invitations
+                .list(one -> usable == null || usable == (one.state(now) == Invitation.State.USABLE), after, limit)
+                .map(one -> InvitationView.of(one, now));
+    }
+
+    @Operation(
+            operationId = "revokeInvitation",
+            summary = "Revoke an invitation",
+            description = "The members that joined by it stay. Can be repeated.")
+    @Fails({ErrorCode.NOT_ALLOWED, ErrorCode.INVITATION_NOT_FOUND, ErrorCode.VALIDATION_FAILED})
+    @DeleteMapping("/invitations/{id}")
+    InvitationView revoke(
+            @Parameter(description = "An id, or `standing`.", example = STANDING)
+                    @PathVariable
+                    @Pattern(regexp = "[0-9a-f]{12}|standing", message = "must be 12 hexadecimal digits, or 'standing'")
+                    String id,
+            Caller caller) {
+        Peers.requireOperator(caller);
+        Invitation invitation = id.equals(STANDING) ? standing.current() : invitations.get(id);
+        if (id.equals(STANDING) || (invitation.standing() && invitation.revokedAt() == null)) standing.revoke();
+        else invitations.revoke(id);
+        return InvitationView.of(invitations.get(invitation.id()), clock.instant());
+    }
+
+    private IssuedInvitation issued(Invitation invitation, String secret) {
+        return new IssuedInvitation(
+                InvitationView.of(invitation, clock.instant()),
+                secret,
+                links.link(secret).orElse(null),
+                links.installLine(secret).orElse(null));
+    }
+}

@@ -1,0 +1,38 @@
+package dev.fileswarm.tracker.invitation;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an invitation allows, and what it gives to the members that join by it.
+ *
+ * @param uses null for any number
+ * @param expiresAt null for never
+ * @param reusableNames whether a machine may take over the name of an offline member of the same invitation
+ */
+public record Terms(
+        @Nullable Integer uses,
+        @Nullable Instant expiresAt,
+        List<String> groups,
+        @Nullable String site,
+        boolean ephemeral,
+        boolean reusableNames,
+        @Nullable String note) {
+    /** The terms of the standing invitation, and of joining an open tracker. */
+    public static final Terms UNLIMITED = new Terms(null, null, List.of(), null, false, false, null);
+
+    /** For the audit log. */
+    String describe() {
+        StringJoiner text = new StringJoiner(", ");
+        text.add("uses " + (uses == null ? "unlimited" : uses));
+        text.add("expires " + (expiresAt == null ? "never" : expiresAt.truncatedTo(ChronoUnit.SECONDS)));
+        if (!groups.isEmpty()) text.add("groups " + String.join(" ", groups));
+        if (site != null) text.add("site " + site);
+        if (ephemeral) text.add("ephemeral");
+        if (reusableNames) text.add("reusable names");
+        return text.toString();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.fileswarm.tracker.peer;
+
+import dev.fileswarm.tracker.invitation.Invitation;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.ProblemException;
+import java.time.Clock;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.stereotype.Component;
+
+/** Decides whether a machine with a reusable invitation may take over a name, as after a reinstallation. */
+@NullMarked
+@Component
+class NameReuse {
+    private final ArtifactRoles roles;
+    private final OutageGrace grace;
+    private final Removal removal;
+    private final Clock clock;
+
+    NameReuse(ArtifactRoles roles, OutageGrace grace, Removal removal, Clock clock) {
+        this.roles = roles;
+        this.grace = grace;
+        this.removal = removal;
+        this.clock = clock;
+    }
+
+    /** Removes the name's holder, or fails with the reason why it stays. */
+    void release(PeerDocument holder, Invitation invitation) {
+        Instant now = clock.instant();
+        PeerInfo member = holder.info(now);
+        if (holder.enrollment() == null
+                || !invitation.id().equals(holder.enrollment().invitation())) {
+            throw refusal(holder, "joined by another invitation. Ask the tracker's operator to remove it");
+        }
+        if (!roles.ownedBy(member).isEmpty() || !roles.writtenBy(member).isEmpty()) {
+            throw refusal(holder, "owns or writes artifacts. Restore its key");
+        }
+        if (grace.excuses(holder.lastSeenAt(), now) || !removal.removeIfOffline(holder)) {
+            throw refusal(
+                    holder,
+                    "may still be online. Try again " + Presence.LEASE.toSeconds() + " seconds after it has stopped");
+        }
+    }
+
+    private static ProblemException refusal(PeerDocument holder, String reasonAndAdvice) {
+        return new ProblemException(
+                ErrorCode.NAME_NOT_REUSABLE,
+                "The name '" + holder.name() + "' belongs to a machine that " + reasonAndAdvice
+                        + ", or choose another name.");
+    }
+}

@@ -1,0 +1,80 @@
+package dev.fileswarm.tracker.peer;
+
+import dev.fileswarm.tracker.limit.Limits;
+import dev.fileswarm.tracker.limit.Rate;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.Fails;
+import dev.fileswarm.tracker.shared.Caller;
+import dev.fileswarm.tracker.shared.Label;
+import dev.fileswarm.tracker.shared.PeerName;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
+import java.net.InetAddress;
+import java.time.Clock;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Takes an agent's report about its machine. */
+@NullMarked
+@Tag(name = "peers")
+@RestController
+class StatusController {
+    private final PeerStore peers;
+    private final HostVerifier verifier;
+    private final Limits limits;
+    private final Clock clock;
+
+    StatusController(PeerStore peers, HostVerifier verifier, Limits limits, Clock clock) {
+        this.peers = peers;
+        this.verifier = verifier;
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    record StatusRequest(
+            @Pattern(regexp = Label.FORM, message = Label.RULE)
+            @Schema(description = "Overrides the site of the machine's invitation.")
+            @Nullable
+            String site,
+
+            @Min(0) @Schema(description = "On the fullest volume that the agent writes to.") @Nullable
+            Long freeDiskBytes,
+
+            @Schema(description = "Whether the tracker connects to your listed addresses, to see if you are reachable.")
+            @Nullable
+            Boolean probe) {}
+
+    @Operation(
+            operationId = "reportStatus",
+            summary = "Report your site and free disk space",
+            description = "Replaces the previous report. Only operators see it. Feature `members`.")
+    @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
+    @PutMapping("/api/v1/peers/{name}/status")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void report(
+            @PathVariable PeerName name, @Valid @RequestBody StatusRequest request, Caller caller, CallerHost host) {
+        PeerController.requireOwn(name, caller);
+        limits.take(Rate.STATUS_REPORTS_PER_PEER, name.key());
+        PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
+        PeerInfo info = peer.info(clock.instant());
+        Boolean reachable =
+                Objects.requireNonNullElse(peer.status(), MachineStatus.UNKNOWN).reachable();
+        if (Objects.requireNonNullElse(request.probe(), false) && info.serves()) {
+            reachable = verifier.reaches(
+                    peer, info.addresses(), InetAddress.ofLiteral(host.text()).isLoopbackAddress());
+        }
+        if (!peers.setStatus(name, new MachineStatus(request.site(), request.freeDiskBytes(), reachable)))
+            throw Presence.unknown(name);
+    }
+}
