@@ -258,6 +258,7 @@ class ArchitectureTest {
                     "cli.command",
                     Set.of("cli.access", "cli.home", "cli.output", "cli.process", "shell", "service", "tracker")),
             topic("account", "shell", "localapi", "daemon", "store", "transfer", "transport"),
+            topic("admin"),
             topic("gateway", "cli.command.agent", "gateway"),
             topic("agent", "gateway", "metrics", "demo", "page", "localapi", "daemon", "transport", "transport.tcp"),
             topic("rollout", "rollout", "localapi"),

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.command.account.PathsCommand;
 import dev.fileswarm.agent.cli.command.account.RegisterCommand;
 import dev.fileswarm.agent.cli.command.account.SetdirCommand;
 import dev.fileswarm.agent.cli.command.account.UpdateCommand;
+import dev.fileswarm.agent.cli.command.admin.AdminCommand;
 import dev.fileswarm.agent.cli.command.agent.DemoCommand;
 import dev.fileswarm.agent.cli.command.agent.DoctorCommand;
 import dev.fileswarm.agent.cli.command.agent.LimitCommand;
@@ -82,6 +83,7 @@ import picocli.CommandLine;
 @NullMarked
 final class Commands {
     static final Commands ALL = new Commands(List.of(
+            AdminCommand.class,
             BlockCommand.class,
             BlocksCommand.class,
             BroadcastCommand.class,

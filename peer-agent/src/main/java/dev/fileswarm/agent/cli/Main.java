@@ -113,6 +113,8 @@ public final class Main extends GlobalOptions implements Runnable {
                 .findFirst();
         if (options.system && explained.isEmpty() && SystemAccount.runs(parsed))
             return SystemAccount.execute(parsed, options, surroundings);
+        int joined = explained.isEmpty() ? AutoJoin.before(parsed, options, surroundings) : ExitStatus.OK.code();
+        if (joined != ExitStatus.OK.code()) return joined;
         if (!options.json || explained.isEmpty()) return new CommandLine.RunLast().execute(parsed);
         HelpJson.print(explained.get(), surroundings.out());
         return ExitStatus.OK.code();

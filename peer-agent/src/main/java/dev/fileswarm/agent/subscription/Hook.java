@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -63,6 +64,8 @@ final class Hook {
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.redirect());
+        // A hook's output goes to the tracker, where other members read it.
+        builder.environment().keySet().removeAll(Set.of("FILESWARM_JOIN_LINK", "FILESWARM_OPERATOR_TOKEN"));
         builder.environment()
                 .putAll(Map.of(
                         "FILESWARM_ARTIFACT",

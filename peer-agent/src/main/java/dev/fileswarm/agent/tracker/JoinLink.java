@@ -42,6 +42,11 @@ public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
                 TrackerAddress.hasPort(address));
     }
 
+    /** Whether the secret is an invitation's, and not the tracker's standing one. */
+    public static boolean isInvitation(String secret) {
+        return secret.startsWith("inv_");
+    }
+
     /** Removes what chat and mail programs add to a link: quotes, brackets, line breaks, escapes and punctuation. */
     private static String extract(String text) {
         String plain = text.replaceAll("\\p{Cf}", "").replace("%23", "#").replaceAll("[\u2013\u2014]", "--");

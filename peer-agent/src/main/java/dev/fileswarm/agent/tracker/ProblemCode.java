@@ -14,11 +14,16 @@ public final class ProblemCode {
     public static final String EMPTY_MESSAGE = "empty-message";
     public static final String HOST_NOT_VERIFIED = "host-not-verified";
     public static final String INBOX_FULL = "inbox-full";
+    public static final String INVITATION_EXPIRED = "invitation-expired";
+    public static final String INVITATION_NOT_FOUND = "invitation-not-found";
+    public static final String INVITATION_REVOKED = "invitation-revoked";
+    public static final String INVITATION_USED_UP = "invitation-used-up";
     public static final String JOIN_SECRET_REQUIRED = "join-secret-required";
     public static final String JOIN_SECRET_WRONG = "join-secret-wrong";
     public static final String BAD_CONTENT_ID = "bad-content-id";
     public static final String MESSAGE_TOO_LONG = "message-too-long";
     public static final String NAME_INVALID = "name-invalid";
+    public static final String NAME_NOT_REUSABLE = "name-not-reusable";
     public static final String NAME_TAKEN = "name-taken";
     public static final String NO_SUCH_CHUNK = "no-such-chunk";
     public static final String NOT_BLOCKED = "not-blocked";

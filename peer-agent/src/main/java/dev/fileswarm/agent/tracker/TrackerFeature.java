@@ -13,6 +13,9 @@ public enum TrackerFeature {
     /** Rollouts obey the attributes {@code batch}, {@code canary-group} and {@code pause}, and can be promoted. */
     ROLLOUT_BATCHES("rollout-batches"),
 
+    /** Invitations, groups, the list of members, status reports and the audit log. */
+    MEMBERS("members"),
+
     /** A subscriber's report takes the highest version number that it has verified. */
     HIGHEST_VERSION("highest-version");
 

@@ -156,6 +156,7 @@ class JsonPageTest {
         Set<String> unseen = new TreeSet<>(Commands.ALL.names());
         unseen.removeAll(seen);
         assertThat(Set.of(
+                        "admin", // needs a real tracker; see MachineLifeTest
                         "pull",
                         "demo",
                         "seed",

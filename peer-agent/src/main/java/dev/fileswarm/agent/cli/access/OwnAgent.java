@@ -72,6 +72,7 @@ public final class OwnAgent {
             Invocation invocation, PeerName name, PortRange ports, String bind, LimitOptions limits) {
         Home home = invocation.home();
         Config config = invocation.config();
+        config.site(); // fails for an invalid label, which the status reporter would only log
         return new AgentSettings(
                 name,
                 home.folder(),

@@ -103,7 +103,7 @@ final class TrackerFailures {
             case ProblemCode.NAME_INVALID, ProblemCode.BAD_CONTENT_ID, ProblemCode.VALIDATION_FAILED ->
                 ExitStatus.USAGE;
             case ProblemCode.NO_SUCH_CHUNK -> ExitStatus.NOT_FOUND;
-            case ProblemCode.NAME_TAKEN -> ExitStatus.NOT_ALLOWED;
+            case ProblemCode.NAME_TAKEN, ProblemCode.NAME_NOT_REUSABLE -> ExitStatus.NOT_ALLOWED;
             default ->
                 switch (problem.status()) {
                     case 401, 403 -> ExitStatus.NOT_ALLOWED;
@@ -120,6 +120,9 @@ final class TrackerFailures {
             case ProblemCode.BAD_SIGNATURE ->
                 "restore the key that owns this name, or choose another: fileswarm register NAME";
             case ProblemCode.JOIN_SECRET_REQUIRED -> JOIN;
+            case ProblemCode.INVITATION_EXPIRED, ProblemCode.INVITATION_REVOKED, ProblemCode.INVITATION_USED_UP ->
+                "with the new link, run: fileswarm join 'LINK'";
+            case ProblemCode.INVITATION_NOT_FOUND -> "fileswarm admin invitations --all";
             case ProblemCode.UNKNOWN_PEER -> "list the peers: fileswarm who";
             case ProblemCode.BANNED -> "contact the tracker's operator";
             case ProblemCode.TOO_MANY ->

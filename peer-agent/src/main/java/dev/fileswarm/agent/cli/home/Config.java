@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.home;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.values.Labels;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.cli.values.Ports;
 import dev.fileswarm.agent.store.PrivateFiles;
@@ -27,6 +28,7 @@ public final class Config {
             "trackers",
             "tracker-id",
             "join-secret",
+            "site",
             "shared-folder",
             "tcp-port",
             "udp-port",
@@ -150,6 +152,11 @@ public final class Config {
     /** The name that this identity is registered under. */
     public Optional<String> name() {
         return text("name");
+    }
+
+    /** The label of this machine's location. */
+    public Optional<String> site() {
+        return text("site").map(text -> Labels.tryParse(text).orElseThrow(() -> invalid("site", Labels.RULE)));
     }
 
     /** The folder that files offered by bare name are in. */

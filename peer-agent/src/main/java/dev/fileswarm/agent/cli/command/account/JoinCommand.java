@@ -1,12 +1,15 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.SignedOut;
+import dev.fileswarm.agent.cli.access.StatusReporter;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.Labels;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.daemon.KnownCluster;
@@ -16,9 +19,11 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.store.PrivateFiles;
 import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.JoinLink;
+import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerFeature;
 import dev.fileswarm.agent.tracker.TrackerInfo;
 import dev.fileswarm.agent.tracker.TrackerProbe;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
@@ -46,11 +51,11 @@ import picocli.CommandLine.Parameters;
         description = "Join a tracker with its link",
         footer = {
             "",
-            "Saves the tracker's address, certificate fingerprint and join secret. Another link of the same cluster adds an",
-            "address, which is tried first.",
+            "Saves the tracker's address and certificate fingerprint. An invitation's secret is forgotten once you have a name.",
+            "Another link of the same cluster adds an address, which is tried first.",
             "",
             "A command can follow the link. If you have no name yet and omit --name, one is derived from your user and host",
-            "names.",
+            "names. With FILESWARM_JOIN_LINK set, other commands join in the same way.",
             "",
             "Examples:",
             "  fileswarm join 'https://192.168.1.5:8420#FINGERPRINT.SECRET'",
@@ -66,11 +71,15 @@ public final class JoinCommand extends Command {
     @Option(names = "--name", paramLabel = "NAME", description = "Also register this name.")
     String name;
 
+    @Option(names = "--site", paramLabel = "SITE", description = "Label this machine's location, such as berlin.")
+    String site;
+
     @Option(names = JoinThen.DEFAULT_NAME_OPTION, hidden = true)
     String defaultName;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException {
+        if (site != null) site = Labels.site(site);
         TrackerProxy proxy = Trackers.proxy(invocation());
         JoinLink parsed = withPort(parse(), proxy);
         TrackerInfo info;
@@ -99,8 +108,19 @@ public final class JoinCommand extends Command {
         tell(done + parsed.address().url());
         Map<String, Object> fields = fields(parsed, info);
         fields.putAll(takeName(info));
+        if (site != null && config().name().isPresent() && !SignedOut.is(invocation())) reportSite();
         output().event(isFollowed() ? "joined" : "result", fields);
         return ExitStatus.OK;
+    }
+
+    private void reportSite() throws IOException {
+        if (!invocation().tracker().supports(TrackerFeature.MEMBERS)) return;
+        MemberClient.Status status =
+                new MemberClient.Status(site, StatusReporter.freeBytes(List.of(home().folder())), /* probe= */ false);
+        member().write(tracker -> {
+            new MemberClient(tracker).report(member().requireName(), status);
+            return status;
+        });
     }
 
     /** By a command that needs to be signed in, and has the result. */
@@ -122,6 +142,9 @@ public final class JoinCommand extends Command {
         if (wanted == null && isFollowed() && SignedOut.is(invocation())) wanted = own.orElseThrow();
         if (wanted != null && wanted.equals(defaultName)) return registerLike(defaultName, info);
         if (wanted != null) return new Registration(this, this::tell).register(Names.parse(wanted), info);
+        // A member forgets the invitation unused, and a machine that was removed joins again.
+        if (hasName && Enrollment.isPending(config()) && !SignedOut.is(invocation()))
+            Enrollment.register(invocation(), member().requireName());
         if (!hasName) output().note("next, register a name: " + BackgroundAgent.register(invocation()));
         return Map.of();
     }
@@ -204,6 +227,7 @@ public final class JoinCommand extends Command {
         Map<String, Object> settings = new HashMap<>();
         settings.put("trackers", addresses);
         settings.put("tracker-id", info.trackerId());
+        if (site != null) settings.put("site", site);
         if (parsed.secret() != null) {
             PrivateFiles.createFolder(home().folder());
             FileModes.requireSupported(home().folder());

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  */
 public record JoinThen(List<String> join, List<String> then) {
     /** Tells {@code join} which name to take where there is none. */
-    static final String DEFAULT_NAME_OPTION = "--default-name";
+    public static final String DEFAULT_NAME_OPTION = "--default-name";
 
-    private static final Set<String> VALUE_OPTIONS = Set.of("--home", "--as", "--tracker", "--name");
+    private static final Set<String> VALUE_OPTIONS = Set.of("--home", "--as", "--tracker", "--name", "--site");
     private static final Set<String> SHARED_OPTIONS = Set.of("--home", "--as", "--system", "--json", "-q", "--quiet");
 
     /** The two commands, if the line is a {@code join} that another command follows. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -12,7 +13,6 @@ import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerInfo;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +36,13 @@ final class Registration {
      * @return what the command's result says of it
      */
     Map<String, Object> register(PeerName wanted, TrackerInfo tracker) throws IOException, AgentException {
-        requireOwnHome(wanted);
+        PeerName name = Enrollment.resolve(command.invocation(), wanted);
+        requireOwnHome(name);
         boolean wasKnown = command.member().name().isPresent();
         PrivateFiles.createFolder(command.home().folder());
         KnownCluster.pin(command.home().clusterFile(), tracker);
-        Session session = command.member().register(wanted);
-        remember(session.name());
+        Session session = Enrollment.register(command.invocation(), name);
+        rememberTrackers();
         return tell(session, wasKnown);
     }
 
@@ -57,16 +58,16 @@ final class Registration {
     }
 
     /** A tracker that was named on the way is the one that the name is at. */
-    private void remember(PeerName registered) throws IOException {
-        Map<String, Object> settings = new HashMap<>();
-        settings.put("name", registered.value());
+    private void rememberTrackers() throws IOException {
         Trackers.Choice trackers = command.invocation().trackers();
         if (trackers.isNamed() && !trackers.isFromSettings()) {
-            settings.put(
-                    "trackers",
-                    trackers.addresses().stream().map(TrackerAddress::toString).toList());
+            command.config()
+                    .set(
+                            "trackers",
+                            trackers.addresses().stream()
+                                    .map(TrackerAddress::toString)
+                                    .toList());
         }
-        command.config().set(settings);
     }
 
     private Map<String, Object> tell(Session session, boolean wasKnown) throws IOException {

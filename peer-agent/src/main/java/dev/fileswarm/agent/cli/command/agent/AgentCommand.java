@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.OwnAgent;
+import dev.fileswarm.agent.cli.access.StatusReporter;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.PortRange;
@@ -120,8 +122,10 @@ public abstract class AgentCommand extends Command {
                                         peer + " serves " + where + "; the tracker is away and tried again"));
         output().event("online", Map.of("name", peer, "online", isOnline, "tcpPort", agent.tcpPort()));
         agent.goOn();
-        UntilStopped.run(agent, () -> started(agent));
-        agent.awaitStop();
+        try (StatusReporter _ = StatusReporter.start(agent, peer, invocation())) {
+            UntilStopped.run(agent, () -> started(agent));
+            agent.awaitStop();
+        }
     }
 
     /** An agent of this home that is just ending is waited for; one that serves is not. */
@@ -155,12 +159,12 @@ public abstract class AgentCommand extends Command {
         else output().done(line);
     }
 
-    private PeerName chooseName(String wanted) {
+    private PeerName chooseName(String wanted) throws IOException {
         String known = config().name().orElse(null);
         if (wanted == null && known == null) {
             throw CommandFailure.usage("a name is required the first time", "fileswarm peer NAME");
         }
-        PeerName peer = Names.parse(wanted == null ? known : wanted);
+        PeerName peer = Enrollment.nameForAgent(invocation(), Names.parse(wanted == null ? known : wanted));
         if (known != null && !peer.equals(Names.parse(known))) {
             throw CommandFailure.usage(
                     "this home is registered as " + known + ", not " + peer,

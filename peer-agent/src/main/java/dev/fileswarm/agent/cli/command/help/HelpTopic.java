@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** The tasks by which help groups the commands, each with its commands in order of use. No topic has a command's name. */
 @NullMarked
 enum HelpTopic {
-    SETUP("Start a tracker, join it and check this machine", "tracker join register service doctor demo store"),
+    SETUP("Start a tracker, join it and check this machine", "tracker admin join register service doctor demo store"),
     ARTIFACTS("Publish, inspect and tag versions of folders", "push import versions ls diff tag untag rm writers"),
     ROLLOUTS(
             "Keep machines at a version, with canaries and rollbacks",

@@ -1,0 +1,56 @@
+package dev.fileswarm.agent.cli.access;
+
+import dev.fileswarm.agent.cli.home.Config;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.tracker.JoinLink;
+import dev.fileswarm.agent.tracker.Session;
+import dev.fileswarm.agent.transport.PeerIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Exchanges an invitation for a name. The settings hold an invitation's secret only until then. */
+@NullMarked
+public final class Enrollment {
+    private static final String SECRET = "join-secret";
+    private static final int SUFFIX_LENGTH = 8;
+    private static final int MAX_STEM_LENGTH = 23;
+
+    private Enrollment() {}
+
+    /** Whether the settings hold an invitation that has not been redeemed. */
+    public static boolean isPending(Config config) {
+        return config.text(SECRET).filter(JoinLink::isInvitation).isPresent();
+    }
+
+    /** Registers or signs in, saves the name that the tracker gave, and forgets the invitation. */
+    public static Session register(Invocation invocation, PeerName wanted) throws IOException {
+        Session session = invocation.member().register(wanted);
+        Config config = invocation.config();
+        config.set("name", session.name().value());
+        if (isPending(config)) config.remove(Set.of(SECRET));
+        return session;
+    }
+
+    /** The name for an agent to run under. A home without one redeems its invitation first, which may add a suffix. */
+    public static PeerName nameForAgent(Invocation invocation, PeerName wanted) throws IOException {
+        boolean redeems = invocation.config().name().isEmpty() && isPending(invocation.config());
+        return redeems ? register(invocation, wanted).name() : resolve(invocation, wanted);
+    }
+
+    /** The home's name if that is the ephemeral form of {@code wanted}, so that a container can repeat its command line. */
+    public static PeerName resolve(Invocation invocation, PeerName wanted) throws IOException {
+        PeerName own = invocation.member().name().orElse(wanted);
+        Path keyFile = invocation.home().keyFile();
+        if (own.equals(wanted) || !Files.exists(keyFile)) return wanted;
+        String stem = wanted.value().substring(0, Math.min(wanted.value().length(), MAX_STEM_LENGTH));
+        String suffix = PeerIdentity.loadOrCreate(keyFile)
+                .key()
+                .toString()
+                .substring(0, SUFFIX_LENGTH)
+                .replaceAll("[-_]", "0");
+        return own.equals(new PeerName(stem + "-" + suffix)) ? own : wanted;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.fileswarm.agent.cli.access;
+
+import dev.fileswarm.agent.cli.home.Config;
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.daemon.Agent;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.tracker.MemberClient;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerFeature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the tracker this machine's site and free disk space while the agent runs, for the operator's list of members. */
+@NullMarked
+public final class StatusReporter implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(StatusReporter.class);
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /** A probe costs the tracker a TLS handshake. */
+    private static final int REPORTS_PER_PROBE = 15;
+
+    private final Agent agent;
+    private final PeerName self;
+    private final TrackerClient tracker;
+    private final Supplier<Config> config;
+    private final Path store;
+    private final Thread thread = Thread.ofVirtual().name("status reporter").unstarted(this::run);
+
+    private StatusReporter(Agent agent, PeerName self, Invocation invocation) {
+        Home home = invocation.home();
+        this.agent = agent;
+        this.self = self;
+        this.tracker = invocation.tracker();
+        // Read for each report, because "join --site" changes it while the agent runs.
+        this.config = () -> Config.read(home, invocation.surroundings().userHome());
+        this.store = home.storeFolder();
+    }
+
+    public static StatusReporter start(Agent agent, PeerName self, Invocation invocation) {
+        StatusReporter reporter = new StatusReporter(agent, self, invocation);
+        reporter.thread.start();
+        return reporter;
+    }
+
+    /** The usable space on the fullest of the folders' volumes; null if none of them exists. */
+    public static @Nullable Long freeBytes(List<Path> folders) {
+        return folders.stream()
+                .filter(Files::isDirectory)
+                .map(folder -> folder.toFile().getUsableSpace())
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+
+    private void run() {
+        long sent = 0;
+        try {
+            while (true) {
+                if (agent.isOnline() && report(sent % REPORTS_PER_PROBE == 0)) sent++;
+                Thread.sleep(INTERVAL);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean report(boolean probe) {
+        try {
+            if (probe && !tracker.supports(TrackerFeature.MEMBERS)) return false;
+            List<Path> folders = new ArrayList<>(List.of(store));
+            agent.subscriptions().list().forEach(subscription -> folders.add(Path.of(subscription.folder())));
+            new MemberClient(tracker)
+                    .report(self, new MemberClient.Status(config.get().site().orElse(null), freeBytes(folders), probe));
+            return true;
+        } catch (IOException | AgentException | CommandFailure e) {
+            log.debug("Cannot report this machine's status: {}", e.getMessage());
+            return false;
+        }
+    }
+}

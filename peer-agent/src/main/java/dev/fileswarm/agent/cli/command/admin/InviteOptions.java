@@ -1,0 +1,67 @@
+package dev.fileswarm.agent.cli.command.admin;
+
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.values.Times;
+import dev.fileswarm.agent.tracker.Invitation;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that only {@code admin invite} takes. */
+final class InviteOptions {
+    private static final int MAX_USES = 1_000_000;
+
+    @Option(
+            names = "--uses",
+            paramLabel = "N",
+            description = "With invite: how many machines may join, or unlimited (default: 1).")
+    String uses = "1";
+
+    @Option(
+            names = "--expires",
+            paramLabel = "D",
+            description = "With invite: how long it is valid, such as 2h, 30d or never (default: 1d).")
+    String expires = "1d";
+
+    @Option(names = "--ephemeral", description = "With invite: its machines vanish when they stop.")
+    boolean ephemeral;
+
+    @Option(names = "--reusable-names", description = "With invite: a reinstalled machine takes over its former name.")
+    boolean reusableNames;
+
+    @Option(names = "--note", paramLabel = "TEXT", description = "With invite: what it is for.")
+    @Nullable
+    String note;
+
+    @Option(names = "--standing", description = "With invite: replace the tracker's own join link.")
+    boolean standing;
+
+    Invitation.Terms terms(List<String> groups, @Nullable String site) {
+        int count = parseUses();
+        if (reusableNames && ephemeral) {
+            throw CommandFailure.usage(
+                    "--reusable-names cannot be combined with --ephemeral, whose names are never reused",
+                    "leave one of them out");
+        }
+        if (reusableNames && count == 1) {
+            throw CommandFailure.usage(
+                    "--reusable-names needs more than one use, because each reinstallation takes one",
+                    "add --uses N or --uses unlimited");
+        }
+        return new Invitation.Terms(count, parseLifetimeSeconds(), groups, site, ephemeral, reusableNames, note);
+    }
+
+    private int parseUses() {
+        if (uses.equals("unlimited")) return 0;
+        if (uses.matches("[1-9][0-9]{0,6}") && Integer.parseInt(uses) <= MAX_USES) return Integer.parseInt(uses);
+        throw CommandFailure.usage(
+                "invalid value \"" + uses + "\" for --uses", "use 1 to " + MAX_USES + ", or unlimited");
+    }
+
+    private long parseLifetimeSeconds() {
+        if (expires.equals("never")) return 0;
+        long seconds = Times.parse("--expires", expires).toSeconds();
+        if (seconds > 0) return seconds;
+        throw CommandFailure.usage("--expires must be at least one second", "use a duration such as 2h, or never");
+    }
+}

@@ -1,0 +1,125 @@
+package dev.fileswarm.agent.cli.command.admin;
+
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.tracker.Invitation;
+import dev.fileswarm.agent.tracker.Machine;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Groups, bans and removes members. */
+final class MemberActions {
+    private static final int MAX_NAMES_SHOWN = 10;
+
+    private final Operator operator;
+    private final Output output;
+
+    MemberActions(Operator operator, Output output) {
+        this.operator = operator;
+        this.output = output;
+    }
+
+    /** Checks all names first, so that a typing error changes nothing. */
+    void setInGroup(List<PeerName> names, String group, boolean isInGroup) throws IOException {
+        List<PeerName> changed = new ArrayList<>();
+        for (PeerName name : names) {
+            if (operator.require(name).member().groups().contains(group) != isInGroup) changed.add(name);
+        }
+        for (PeerName name : names) {
+            operator.client().setInGroup(name, group, isInGroup);
+            if (changed.contains(name)) output.done(name + (isInGroup ? " is now in @" : " is no longer in @") + group);
+            else output.warn(name + (isInGroup ? " was already in @" : " was not in @") + group);
+        }
+        output.result(Map.of("group", group, "changed", changed));
+    }
+
+    void ban(PeerName name, boolean revoke, boolean force) throws IOException {
+        Optional<Machine.Details> details = operator.find(name);
+        if (details.isEmpty() && (!force || revoke)) {
+            throw CommandFailure.notFound(
+                    ProblemCode.UNKNOWN_PEER,
+                    "no member is named " + name,
+                    "check the name, or ban it anyway: fileswarm admin ban " + name + " --force");
+        }
+        Invitation invitation = details.isEmpty() ? null : invitationOf(details.get(), revoke);
+        operator.client().setBanned(name, true);
+        output.done("banned " + name);
+        List<String> writes = details.map(Machine.Details::writes).orElse(List.of());
+        if (!writes.isEmpty())
+            output.warn("its key is still a writer of " + abbreviated(writes) + "; ask the owner to remove it");
+        reportWaysBack(name, invitation);
+    }
+
+    void unban(PeerName name) throws IOException {
+        boolean wasBanned = operator.client().bannedNames().contains(name);
+        if (wasBanned) operator.client().setBanned(name, false);
+        else operator.require(name);
+        output.done(wasBanned ? "lifted the ban of " + name : name + " was not banned");
+        output.result(Map.of("name", name, "wasBanned", wasBanned));
+    }
+
+    void remove(PeerName name, boolean revoke, boolean force) throws IOException {
+        Machine.Details details = operator.require(name);
+        if (!details.owns().isEmpty() && !force) {
+            throw CommandFailure.notAllowed(
+                    "owns-artifacts",
+                    name + " owns " + abbreviated(details.owns()),
+                    "removing a member deletes its artifacts",
+                    "lock it out and keep them: fileswarm admin ban " + name + "; or add --force");
+        }
+        Invitation invitation = invitationOf(details, revoke);
+        operator.tracker().deregister(name);
+        output.done("removed " + name + (details.member().banned() ? "; its name and key stay banned" : ""));
+        reportWaysBack(name, invitation);
+    }
+
+    /** Revoking comes before the ban or removal, so that the machine cannot join again in between. */
+    private @Nullable Invitation invitationOf(Machine.Details details, boolean revoke) throws IOException {
+        Invitation invitation = details.invitation();
+        if (invitation == null || !revoke) return invitation;
+        Invitation revoked = operator.client().revoke(invitation.id());
+        output.done("revoked invitation " + revoked.id());
+        if (revoked.standing())
+            output.note("that was the tracker's own join link; for a new one, run: fileswarm admin invite --standing");
+        return revoked;
+    }
+
+    private void reportWaysBack(PeerName name, @Nullable Invitation invitation) throws IOException {
+        boolean canRejoin = operator.tracker().info().open();
+        if (canRejoin) output.warn("this tracker is open, so the machine can join again without an invitation");
+        List<String> others = List.of();
+        if (invitation != null) {
+            others = operator.client().members(Map.of("invitation", invitation.id(), "vanished", true)).stream()
+                    .map(Machine::name)
+                    .filter(other -> !other.equalsIgnoreCase(name.value()))
+                    .toList();
+            if (invitation.isUsable()) {
+                canRejoin = true;
+                output.warn(
+                        "its invitation is still usable, so a machine that has the link can join again; --revoke prevents that, as does: fileswarm admin revoke "
+                                + invitation.id());
+            }
+            if (!others.isEmpty())
+                output.note("also joined by invitation " + invitation.id() + ": " + abbreviated(others));
+        }
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("name", name);
+        fields.put("canRejoin", canRejoin);
+        fields.put("invitation", invitation == null ? null : invitation.id());
+        fields.put("alsoJoined", others);
+        output.result(fields);
+    }
+
+    private static String abbreviated(List<String> names) {
+        if (names.size() <= MAX_NAMES_SHOWN) return String.join(", ", names);
+        return String.join(", ", names.subList(0, MAX_NAMES_SHOWN)) + " and " + (names.size() - MAX_NAMES_SHOWN)
+                + " more";
+    }
+}

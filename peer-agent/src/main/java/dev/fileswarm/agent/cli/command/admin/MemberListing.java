@@ -1,0 +1,156 @@
+package dev.fileswarm.agent.cli.command.admin;
+
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.output.Style;
+import dev.fileswarm.agent.cli.output.Table;
+import dev.fileswarm.agent.cli.values.Fingerprint;
+import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.model.PeerKey;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.text.Printable;
+import dev.fileswarm.agent.tracker.Invitation;
+import dev.fileswarm.agent.tracker.Machine;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the list of members, or one machine's details. */
+final class MemberListing {
+    private final Operator operator;
+    private final Output output;
+
+    MemberListing(Operator operator, Output output) {
+        this.operator = operator;
+        this.output = output;
+    }
+
+    /** Lists the members that match the tracker's filter and are in all of the groups. */
+    void list(Map<String, Object> filter, List<String> groups) throws IOException {
+        List<Machine> machines = operator.client().members(filter).stream()
+                .filter(machine -> machine.groups().containsAll(groups))
+                .toList();
+        Instant now = operator.tracker().info().serverTime();
+        Table table = new Table(
+                        output,
+                        "member",
+                        "NAME",
+                        "STATE",
+                        "AGENT",
+                        "GROUPS",
+                        "SITE",
+                        "REACHABLE",
+                        "SEEN",
+                        "FREE",
+                        "SUBSCRIPTIONS")
+                .optional("SUBSCRIPTIONS", "REACHABLE", "SITE", "FREE", "GROUPS");
+        for (Machine machine : machines) {
+            table.add(
+                    RecordFields.of(machine),
+                    machine.name(),
+                    state(machine),
+                    version(machine),
+                    Cells.list(machine.groups()),
+                    Cells.text(machine.site()),
+                    reachable(machine),
+                    age(Duration.between(machine.lastSeenAt(), now)),
+                    free(machine),
+                    Cells.list(machine.subscriptions()));
+        }
+        table.print(filter.isEmpty() && groups.isEmpty() ? "no machine has joined" : "no member matches");
+        long outdated = machines.stream().filter(Machine::outdated).count();
+        if (outdated > 0)
+            output.note(Count.of(outdated, "agent")
+                    + " older than the tracker; upgrade with the install line or the package");
+        if (filter.equals(Map.of("banned", true, "vanished", true)) && groups.isEmpty()) noteFormerMembers(machines);
+        output.result(Map.of("count", machines.size(), "outdated", outdated));
+    }
+
+    void show(PeerName name) throws IOException {
+        Machine.Details details = operator.require(name);
+        Machine machine = details.member();
+        Invitation invitation = details.invitation();
+        field("name", machine.name() + (machine.ephemeral() ? " (ephemeral)" : ""));
+        field("state", state(machine) + ", last seen " + Cells.time(machine.lastSeenAt()));
+        field("agent", version(machine));
+        field("fingerprint", machine.key() == null ? null : Fingerprint.of(PeerKey.parse(machine.key())));
+        field("groups", Cells.list(machine.groups()));
+        field("site", machine.site());
+        machine.addresses()
+                .forEach(address -> field(
+                        "address", address.host() + (address.tcpPort() == 0 ? "" : " port " + address.tcpPort())));
+        field("reachable", reachable(machine));
+        field("free disk", free(machine));
+        field(
+                "joined",
+                Cells.time(machine.registeredAt())
+                        + (machine.joinedFrom() == null ? "" : " from " + machine.joinedFrom()));
+        field(
+                "invitation",
+                invitation == null ? machine.invitation() : invitation.id() + " (" + invitation.state() + ")");
+        details.owns().forEach(artifact -> field("owns", artifact));
+        details.writes().forEach(artifact -> field("writes", artifact));
+        machine.subscriptions().forEach(subscription -> field("subscribes", subscription));
+        for (Machine.Report report : details.reports()) {
+            field(
+                    "last report",
+                    report.tag() + " " + report.state()
+                            + (report.liveVersion() == null ? "" : ", runs v" + report.liveVersion())
+                            + (report.reason() == null ? "" : ": " + report.reason()));
+        }
+        output.result(RecordFields.of(details));
+    }
+
+    /** A ban outlives its member. */
+    private void noteFormerMembers(List<Machine> banned) throws IOException {
+        Set<PeerName> listed =
+                banned.stream().map(machine -> new PeerName(machine.name())).collect(Collectors.toSet());
+        String former = operator.client().bannedNames().stream()
+                .filter(name -> !listed.contains(name))
+                .map(PeerName::value)
+                .collect(Collectors.joining(", "));
+        if (!former.isEmpty()) output.note("banned, and not registered: " + former);
+    }
+
+    private void field(String label, @Nullable String value) {
+        output.line(Style.FAINT.of("%-13s".formatted(label)), Style.PLAIN.of(Printable.of(Cells.text(value))));
+    }
+
+    private static String state(Machine machine) {
+        if (machine.banned()) return "banned";
+        if (machine.online()) return "online";
+        return machine.ephemeral() ? "vanished" : "offline";
+    }
+
+    private static String version(Machine machine) {
+        return machine.outdated()
+                ? Objects.requireNonNullElse(machine.agentVersion(), "<0.3.0") + " OLD"
+                : Cells.text(machine.agentVersion());
+    }
+
+    private static String reachable(Machine machine) {
+        return switch (machine.reachability()) {
+            case "reachable" -> "yes";
+            case "unreachable" -> "NO";
+            case "not-listening" -> "no agent";
+            default -> "-";
+        };
+    }
+
+    private static String free(Machine machine) {
+        return machine.freeDiskBytes() == null ? "-" : Sizes.of(machine.freeDiskBytes());
+    }
+
+    private static String age(Duration age) {
+        if (age.toDays() > 0) return age.toDays() + "d ago";
+        if (age.toHours() > 0) return age.toHours() + "h ago";
+        return age.toMinutes() > 0 ? age.toMinutes() + "m ago" : "now";
+    }
+}

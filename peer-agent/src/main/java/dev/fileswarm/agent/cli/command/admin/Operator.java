@@ -1,0 +1,135 @@
+package dev.fileswarm.agent.cli.command.admin;
+
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.Trackers;
+import dev.fileswarm.agent.cli.home.Tilde;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.tracker.CallPolicy;
+import dev.fileswarm.agent.tracker.Machine;
+import dev.fileswarm.agent.tracker.MemberClient;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the operator token and its tracker, and connects on first use. A token that the user did not name is sent only to the
+ * tracker whose folder it is in.
+ */
+final class Operator implements AutoCloseable {
+    private static final String VARIABLE = "FILESWARM_OPERATOR_TOKEN";
+    private static final int MAX_TOKEN_FILE_BYTES = 1_024;
+    private static final String ADVICE =
+            "on the tracker's machine, use its account (or sudo) and --data DIR; elsewhere, set " + VARIABLE
+                    + " to the content of the file operator-token in that folder";
+
+    private final Invocation invocation;
+    private final @Nullable Path tokenFile;
+    private final @Nullable TrackerFolder folder;
+    private @Nullable TrackerClient tracker;
+
+    Operator(Invocation invocation, @Nullable Path tokenFile, @Nullable Path dataFolder) {
+        Surroundings surroundings = invocation.surroundings();
+        this.invocation = invocation;
+        this.tokenFile = tokenFile == null ? null : surroundings.resolve(Tilde.expand(tokenFile, surroundings));
+        this.folder = dataFolder == null
+                ? null
+                : new TrackerFolder(surroundings.resolve(Tilde.expand(dataFolder, surroundings)));
+    }
+
+    static CommandFailure rejected() {
+        return CommandFailure.notAllowed(
+                "operator-token-wrong",
+                "the tracker rejected the operator token",
+                "it belongs to another cluster, or has been replaced",
+                ADVICE);
+    }
+
+    MemberClient client() throws IOException {
+        return new MemberClient(tracker());
+    }
+
+    Optional<Machine.Details> find(PeerName name) throws IOException {
+        try {
+            return Optional.of(client().member(name));
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.UNKNOWN_PEER)) return Optional.empty();
+            throw e;
+        }
+    }
+
+    Machine.Details require(PeerName name) throws IOException {
+        return find(name)
+                .orElseThrow(() -> CommandFailure.notFound(
+                        ProblemCode.UNKNOWN_PEER, "no member is named " + name, "fileswarm admin members --all"));
+    }
+
+    TrackerClient tracker() throws IOException {
+        if (tracker != null) return tracker;
+        TrackerFolder local = folder != null ? folder : usualFolder();
+        String token = token(local);
+        List<TrackerAddress> own = local == null ? List.of() : local.addresses();
+        boolean isOverridden = folder != null && invocation.options().tracker != null;
+        TrackerClient opened = own.isEmpty() || isOverridden
+                ? invocation.tracker()
+                : new TrackerClient(List.of(own.getFirst()), CallPolicy.QUICK, invocation::tellRetry);
+        tracker = opened;
+        List<String> outdated = opened.trackersWithout(TrackerFeature.MEMBERS);
+        if (!outdated.isEmpty()) {
+            throw CommandFailure.failed(
+                    "tracker-too-old",
+                    "the tracker at " + outdated.getFirst() + " has no invitations or groups",
+                    "it is older than version 0.3.0, and would ignore a revocation",
+                    "upgrade every tracker of the cluster");
+        }
+        opened.useToken(token);
+        return opened;
+    }
+
+    @Override
+    public void close() {
+        if (tracker != null) tracker.close();
+    }
+
+    private @Nullable TrackerFolder usualFolder() throws IOException {
+        Trackers.Choice chosen = invocation.trackers();
+        for (TrackerFolder usual : TrackerFolder.usual(invocation.surroundings())) {
+            if (!chosen.isNamed() || usual.isAt(chosen.addresses().getFirst())) return usual;
+        }
+        return null;
+    }
+
+    private String token(@Nullable TrackerFolder local) throws IOException {
+        if (tokenFile != null) return read(tokenFile);
+        String variable = invocation.surroundings().environment().getOrDefault(VARIABLE, "");
+        if (folder == null && !variable.isBlank()) return validated(variable, VARIABLE);
+        if (local != null) return read(local.tokenFile());
+        throw CommandFailure.notAllowed(
+                "operator-token-required", "admin needs the tracker's operator token", null, ADVICE);
+    }
+
+    private static String read(Path file) throws IOException {
+        if (Files.isDirectory(file))
+            throw CommandFailure.usage(file + " is a folder", "name a data folder with --data");
+        try (InputStream in = Files.newInputStream(file)) {
+            return validated(
+                    new String(in.readNBytes(MAX_TOKEN_FILE_BYTES), StandardCharsets.US_ASCII), file.toString());
+        }
+    }
+
+    private static String validated(String text, String source) {
+        if (text.strip().matches("[A-Za-z0-9._~+/=-]{1,128}")) return text.strip();
+        throw CommandFailure.usage(source + " does not hold an operator token", ADVICE);
+    }
+}

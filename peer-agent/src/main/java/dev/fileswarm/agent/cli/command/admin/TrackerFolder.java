@@ -1,0 +1,53 @@
+package dev.fileswarm.agent.cli.command.admin;
+
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.tracker.TrackerAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The data folder of a tracker on this machine. */
+record TrackerFolder(Path path) {
+    private static final Path OF_SERVICE = Path.of("/var/lib/fileswarm-tracker");
+
+    /** The usual folders whose token this account can read: its own tracker's, and the system service's. */
+    static List<TrackerFolder> usual(Surroundings surroundings) {
+        String home = surroundings.environment().getOrDefault("FILESWARM_HOME", "");
+        Path parent =
+                home.isBlank() ? surroundings.userHome().resolve(".fileswarm") : surroundings.resolve(Path.of(home));
+        return Stream.of(parent.resolve("tracker"), OF_SERVICE)
+                .map(TrackerFolder::new)
+                .filter(folder -> Files.isReadable(folder.tokenFile()))
+                .toList();
+    }
+
+    Path tokenFile() {
+        return path.resolve("operator-token");
+    }
+
+    /** The addresses of the tracker's last start, the local one first. Empty for a tracker before 0.3.0. */
+    List<TrackerAddress> addresses() throws IOException {
+        Path file = path.resolve("addresses");
+        try {
+            return Files.exists(file)
+                    ? Files.readAllLines(file).stream()
+                            .map(TrackerAddress::parse)
+                            .toList()
+                    : List.of();
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.failed("bad-config", file + " is damaged", e.getMessage(), "restart the tracker");
+        }
+    }
+
+    /** Whether the address leads to this folder's tracker: by its certificate, or else by its URL. */
+    boolean isAt(TrackerAddress other) throws IOException {
+        String url = other.url().replace("//localhost:", "//127.0.0.1:");
+        return addresses().stream()
+                .anyMatch(own -> other.pin() == null
+                        ? own.url().equals(url)
+                        : other.pin().equals(own.pin()));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.fileswarm.agent.tracker;
+
+import dev.fileswarm.agent.model.PeerName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The routes of {@link TrackerFeature#MEMBERS}, and bans. All but {@link #report} need the operator token. Thread-safe. */
+@NullMarked
+public final class MemberClient {
+    private final TrackerClient tracker;
+
+    public MemberClient(TrackerClient tracker) {
+        this.tracker = tracker;
+    }
+
+    /** An agent's report. With {@code probe}, the tracker tries to connect to the agent. */
+    public record Status(@Nullable String site, @Nullable Long freeDiskBytes, boolean probe) {}
+
+    /** An entry of the audit log. */
+    public record AuditEntry(
+            Instant time,
+            String action,
+            String actor,
+            @Nullable String address,
+            String subject,
+            @Nullable String detail) {}
+
+    public void report(PeerName self, Status status) throws TrackerException {
+        tracker.send("PUT", new Query("/peers/" + Query.segment(self) + "/status"), status);
+    }
+
+    public Invitation.Issued invite(Invitation.Terms terms) throws TrackerException {
+        return tracker.post("/invitations", terms, Json.type(Invitation.Issued.class));
+    }
+
+    public Invitation.Issued replaceStandingInvitation() throws TrackerException {
+        return tracker.post("/standing-invitation", null, Json.type(Invitation.Issued.class));
+    }
+
+    public List<Invitation> invitations() throws TrackerException {
+        return list("/invitations", Map.of(), Integer.MAX_VALUE, Invitation.class);
+    }
+
+    /** Revokes the invitation with this id, or {@code standing}. */
+    public Invitation revoke(String id) throws TrackerException {
+        return Answers.read(
+                tracker.send("DELETE", new Query("/invitations/" + Query.segment(id)), null),
+                Json.type(Invitation.class));
+    }
+
+    /** Lists members by name. The filter holds query parameters. */
+    public List<Machine> members(Map<String, ?> filter) throws TrackerException {
+        return list("/members", filter, Integer.MAX_VALUE, Machine.class);
+    }
+
+    public Machine.Details member(PeerName name) throws TrackerException {
+        return tracker.get(new Query("/members/" + Query.segment(name)), Json.type(Machine.Details.class));
+    }
+
+    public void setInGroup(PeerName name, String group, boolean isInGroup) throws TrackerException {
+        tracker.send(
+                isInGroup ? "PUT" : "DELETE",
+                new Query("/members/" + Query.segment(name) + "/groups/" + Query.segment(group)),
+                null);
+    }
+
+    public List<PeerName> bannedNames() throws TrackerException {
+        return Page.all(after -> tracker.bans(after, Page.MAX_LIMIT)).stream()
+                .map(Ban::name)
+                .toList();
+    }
+
+    public void setBanned(PeerName name, boolean isBanned) throws TrackerException {
+        tracker.send(isBanned ? "PUT" : "DELETE", new Query("/bans/" + Query.segment(name)), null);
+    }
+
+    /** Lists the newest entries first. The filter holds query parameters. */
+    public List<AuditEntry> log(Map<String, ?> filter, int limit) throws TrackerException {
+        return list("/audit", filter, limit, AuditEntry.class);
+    }
+
+    private <T> List<T> list(String path, Map<String, ?> filter, int limit, Class<T> type) throws TrackerException {
+        return Page.atMost(limit, after -> {
+            Query query = new Query(path).with("after", after).with("limit", Math.min(limit, Page.MAX_LIMIT));
+            filter.forEach(query::with);
+            return tracker.get(query, Json.type(Page.class, type));
+        });
+    }
+}
