@@ -46,7 +46,8 @@ tags:
 - description: "Blocked peers cannot send you messages or open private links, and\
     \ see you as offline. They are not notified."
   name: blocks
-- description: Bans. Changes require the operator token from the tracker's data folder.
+- description: "Invitations, members, bans and the audit log. The operator token is\
+    \ in the tracker's data folder."
   name: operator
 paths:
   /api/v1/announcements:
@@ -2660,6 +2661,156 @@ paths:
       summary: List your assignments
       tags:
       - rollouts
+  /api/v1/audit:
+    get:
+      description: Newest first. Feature `members`.
+      operationId: listAuditEntries
+      parameters:
+      - description: "Only entries by or about this member, or about its artifacts."
+        example: ann
+        in: query
+        name: name
+        required: false
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - description: "Only this action, such as `join`, `ban` or `push`."
+        in: query
+        name: action
+        required: false
+        schema:
+          type: string
+      - description: The `next` cursor of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageAuditEntry"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Read the audit log
+      tags:
+      - operator
   /api/v1/bans:
     get:
       description: "Available to every signed-in peer. Credentials cannot be revoked,\
@@ -4670,6 +4821,1003 @@ paths:
       summary: Request an introduction to an online peer
       tags:
       - introductions
+  /api/v1/invitations:
+    get:
+      description: Sorted by id.
+      operationId: listInvitations
+      parameters:
+      - in: query
+        name: usable
+        required: false
+        schema:
+          type: boolean
+      - description: The `next` cursor of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageInvitation"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: List invitations
+      tags:
+      - operator
+    post:
+      description: Feature `members`.
+      operationId: createInvitation
+      requestBody:
+        content:
+          application/json:
+            examples:
+              group:
+                summary: Ten machines of one group
+                value:
+                  groups:
+                  - gpu
+                  uses: 10
+            schema:
+              $ref: "#/components/schemas/InvitationRequest"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IssuedInvitation"
+          description: Created
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Create an invitation
+      tags:
+      - operator
+  /api/v1/invitations/{id}:
+    delete:
+      description: The members that joined by it stay. Can be repeated.
+      operationId: revokeInvitation
+      parameters:
+      - description: "An id, or `standing`."
+        example: standing
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          pattern: "^([0-9a-f]{12}|standing)$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                invitation-not-found:
+                  $ref: "#/components/examples/invitation-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`invitation-not-found`: Invitation not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Revoke an invitation
+      tags:
+      - operator
+  /api/v1/members:
+    get:
+      description: Sorted by name. Feature `members`.
+      operationId: listMembers
+      parameters:
+      - description: A part of the name.
+        in: query
+        name: q
+        required: false
+        schema:
+          type: string
+          pattern: "^.{0,64}$"
+      - in: query
+        name: group
+        required: false
+        schema:
+          type: string
+          pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
+      - in: query
+        name: site
+        required: false
+        schema:
+          type: string
+          pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
+      - description: An invitation's id.
+        in: query
+        name: invitation
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: online
+        required: false
+        schema:
+          type: boolean
+      - in: query
+        name: banned
+        required: false
+        schema:
+          type: boolean
+      - in: query
+        name: outdated
+        required: false
+        schema:
+          type: boolean
+      - in: query
+        name: reachability
+        required: false
+        schema:
+          type: string
+          pattern: ^(reachable|unreachable|not-listening|unknown)$
+      - description: Include ephemeral members that are offline.
+        in: query
+        name: vanished
+        required: false
+        schema:
+          type: boolean
+          default: false
+      - description: The `next` cursor of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageMember"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: List members
+      tags:
+      - operator
+  /api/v1/members/{name}:
+    get:
+      description: "Includes its invitation, the artifacts that it owns or writes,\
+        \ and its last reports."
+      operationId: getMember
+      parameters:
+      - example: ann
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MemberDetails"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter. `name-invalid`: Invalid name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Get a member's details
+      tags:
+      - operator
+  /api/v1/members/{name}/groups/{group}:
+    delete:
+      description: Can be repeated.
+      operationId: removeFromGroup
+      parameters:
+      - example: ann
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: gpu
+        in: path
+        name: group
+        required: true
+        schema:
+          type: string
+          pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Remove a member from a group
+      tags:
+      - operator
+    put:
+      description: Can be repeated.
+      operationId: addToGroup
+      parameters:
+      - example: ann
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: gpu
+        in: path
+        name: group
+        required: true
+        schema:
+          type: string
+          pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Add a member to a group
+      tags:
+      - operator
   /api/v1/messages:
     get:
       description: "Oldest first. Messages stay in the inbox until you acknowledge\
@@ -5905,7 +7053,8 @@ paths:
       description: "With a key, sign a challenge for the purpose `register`. The name\
         \ then belongs to that key until it is deregistered, and registering it again\
         \ signs in (200). A name without a key can read and send messages, cannot\
-        \ serve files, and expires after 24 hours without use."
+        \ serve files, and expires after 24 hours without use. An ephemeral invitation\
+        \ appends a suffix to the name, so use the name in the response."
       operationId: registerPeer
       requestBody:
         content:
@@ -5986,6 +7135,12 @@ paths:
                   $ref: "#/components/examples/bad-signature"
                 banned:
                   $ref: "#/components/examples/banned"
+                invitation-expired:
+                  $ref: "#/components/examples/invitation-expired"
+                invitation-revoked:
+                  $ref: "#/components/examples/invitation-revoked"
+                invitation-used-up:
+                  $ref: "#/components/examples/invitation-used-up"
                 join-secret-required:
                   $ref: "#/components/examples/join-secret-required"
                 join-secret-wrong:
@@ -5993,8 +7148,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`bad-signature`: Invalid signature. `join-secret-required`:\
-            \ Join secret required. `join-secret-wrong`: Wrong join secret. `banned`:\
-            \ Name banned."
+            \ Join secret required. `join-secret-wrong`: Wrong join secret. `invitation-expired`:\
+            \ Invitation expired. `invitation-used-up`: Invitation used up. `invitation-revoked`:\
+            \ Invitation revoked. `banned`: Name banned."
         "406":
           content:
             application/problem+json:
@@ -6017,11 +7173,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                name-not-reusable:
+                  $ref: "#/components/examples/name-not-reusable"
                 name-taken:
                   $ref: "#/components/examples/name-taken"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`name-taken`: Name already taken."
+          description: "`name-taken`: Name already taken. `name-not-reusable`: Name\
+            \ cannot be taken over."
         "413":
           content:
             application/problem+json:
@@ -6858,6 +8017,168 @@ paths:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: Store unavailable."
       summary: Renew your lease
+      tags:
+      - peers
+  /api/v1/peers/{name}/status:
+    put:
+      description: Replaces the previous report. Only operators see it. Feature `members`.
+      operationId: reportStatus
+      parameters:
+      - example: ann
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      requestBody:
+        content:
+          application/json:
+            examples:
+              site:
+                summary: A machine in Berlin
+                value:
+                  site: berlin
+            schema:
+              $ref: "#/components/schemas/StatusRequest"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Report your site and free disk space
       tags:
       - peers
   /api/v1/rollouts:
@@ -8256,6 +9577,115 @@ paths:
       summary: Prove a writer key
       tags:
       - artifacts
+  /api/v1/standing-invitation:
+    post:
+      description: Revokes the standing invitation and creates another. Members stay.
+      operationId: replaceStandingInvitation
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IssuedInvitation"
+          description: Created
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
+            \ Unknown parameter."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Replace the tracker's own join link
+      tags:
+      - operator
   /api/v1/subscriber-reports:
     post:
       description: "Each item replaces your last report about its tag. Items about\
@@ -8968,6 +10398,42 @@ components:
         status: 500
         title: Internal error
         type: urn:fileswarm:problem:internal
+    invitation-expired:
+      summary: Invitation expired
+      value:
+        code: invitation-expired
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 403
+        title: Invitation expired
+        type: urn:fileswarm:problem:invitation-expired
+    invitation-not-found:
+      summary: Invitation not found
+      value:
+        code: invitation-not-found
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 404
+        title: Invitation not found
+        type: urn:fileswarm:problem:invitation-not-found
+    invitation-revoked:
+      summary: Invitation revoked
+      value:
+        code: invitation-revoked
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 403
+        title: Invitation revoked
+        type: urn:fileswarm:problem:invitation-revoked
+    invitation-used-up:
+      summary: Invitation used up
+      value:
+        code: invitation-used-up
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 403
+        title: Invitation used up
+        type: urn:fileswarm:problem:invitation-used-up
     join-secret-required:
       summary: Join secret required
       value:
@@ -9022,6 +10488,15 @@ components:
         status: 400
         title: Invalid name
         type: urn:fileswarm:problem:name-invalid
+    name-not-reusable:
+      summary: Name cannot be taken over
+      value:
+        code: name-not-reusable
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 409
+        title: Name cannot be taken over
+        type: urn:fileswarm:problem:name-not-reusable
     name-taken:
       summary: Name already taken
       value:
@@ -9451,6 +10926,35 @@ components:
       - maySwitch
       - move
       - phase
+    AuditEntry:
+      type: object
+      properties:
+        action:
+          type: string
+          example: ban
+        actor:
+          type: string
+          description: "A name, `(operator)` or `(tracker)`."
+        address:
+          type: string
+          description: The IP address that the request came from.
+        detail:
+          type: string
+        id:
+          type: string
+          description: Sorts by time.
+        subject:
+          type: string
+          description: "The member, invitation, artifact, version or tag."
+        time:
+          type: string
+          format: date-time
+      required:
+      - action
+      - actor
+      - id
+      - subject
+      - time
     Ban:
       type: object
       properties:
@@ -9828,6 +11332,242 @@ components:
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       required:
       - to
+    Invitation:
+      type: object
+      properties:
+        createdAt:
+          type: string
+          format: date-time
+        ephemeral:
+          type: boolean
+        expiresAt:
+          type: string
+          format: date-time
+        groups:
+          type: array
+          items:
+            type: string
+        id:
+          type: string
+        note:
+          type: string
+        reusableNames:
+          type: boolean
+        revokedAt:
+          type: string
+          format: date-time
+        site:
+          type: string
+        standing:
+          type: boolean
+          description: "Whether it is, or was, the tracker's own join link."
+        state:
+          type: string
+          enum:
+          - usable
+          - revoked
+          - used-up
+          - expired
+        used:
+          type: integer
+          format: int64
+        uses:
+          type: integer
+          format: int32
+          description: Absent if unlimited.
+      required:
+      - createdAt
+      - ephemeral
+      - groups
+      - id
+      - reusableNames
+      - standing
+      - state
+      - used
+    InvitationRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        ephemeral:
+          type:
+          - boolean
+          - "null"
+          description: "Its members vanish when they stop, and cannot own artifacts."
+        expiresInSeconds:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: "0 for never. Default: one day."
+          maximum: 3153600000
+          minimum: 0
+        groups:
+          type:
+          - array
+          - "null"
+          items:
+            type: string
+            pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
+          maxItems: 32
+          minItems: 0
+        note:
+          type:
+          - string
+          - "null"
+          description: What the invitation is for.
+          maxLength: 200
+          minLength: 0
+          pattern: "^[^\\x00-\\x1f\\x7f]*$"
+        reusableNames:
+          type:
+          - boolean
+          - "null"
+          description: A machine may take over the name of an offline member of this
+            invitation.
+        site:
+          type:
+          - string
+          - "null"
+          pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
+        uses:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: "How many machines may join; 0 for any number. Default: 1."
+          maximum: 1000000
+          minimum: 0
+    IssuedInvitation:
+      type: object
+      properties:
+        installLine:
+          type: string
+          description: "A shell command that installs the agent and joins, if the\
+            \ tracker serves one."
+        invitation:
+          $ref: "#/components/schemas/Invitation"
+        link:
+          type: string
+          description: The join link. Absent if the tracker does not know its public
+            address.
+        secret:
+          type: string
+          description: The `joinSecret` for registering. No other response has it.
+      required:
+      - invitation
+      - secret
+    LastReport:
+      type: object
+      properties:
+        liveVersion:
+          type: integer
+          format: int64
+        reason:
+          type: string
+          description: "Why it waits or has failed. Untrusted text, which may have\
+            \ line feeds."
+        state:
+          type: string
+          example: live
+        tag:
+          type: string
+          example: ann/model:latest
+        updatedAt:
+          type: string
+          format: date-time
+      required:
+      - state
+      - tag
+      - updatedAt
+    Member:
+      type: object
+      properties:
+        addresses:
+          type: array
+          items:
+            $ref: "#/components/schemas/PeerAddress"
+        agentVersion:
+          type: string
+          description: Absent for agents before 0.3.0.
+        banned:
+          type: boolean
+        ephemeral:
+          type: boolean
+        freeDiskBytes:
+          type: integer
+          format: int64
+        groups:
+          type: array
+          items:
+            type: string
+        invitation:
+          type: string
+          description: The id of the invitation that it joined by.
+        joinedFrom:
+          type: string
+          description: The IP address that it joined from.
+        key:
+          type: string
+        lastSeenAt:
+          type: string
+          format: date-time
+        name:
+          type: string
+        online:
+          type: boolean
+        outdated:
+          type: boolean
+          description: Whether the agent is older than this tracker.
+        reachability:
+          type: string
+          description: "Whether the tracker could connect to it. Unknown while offline,\
+            \ and before 0.3.0."
+          pattern: reachable|unreachable|not-listening|unknown
+        registeredAt:
+          type: string
+          format: date-time
+        site:
+          type: string
+        subscriptions:
+          type: array
+          items:
+            type: string
+      required:
+      - addresses
+      - banned
+      - ephemeral
+      - groups
+      - lastSeenAt
+      - name
+      - online
+      - outdated
+      - reachability
+      - registeredAt
+      - subscriptions
+    MemberDetails:
+      type: object
+      properties:
+        invitation:
+          $ref: "#/components/schemas/Invitation"
+        member:
+          $ref: "#/components/schemas/Member"
+        owns:
+          type: array
+          items:
+            type: string
+        reports:
+          type: array
+          items:
+            $ref: "#/components/schemas/LastReport"
+        writes:
+          type: array
+          items:
+            type: string
+      required:
+      - member
+      - owns
+      - reports
+      - writes
     Message:
       type: object
       properties:
@@ -10175,6 +11915,22 @@ components:
       required:
       - items
       - next
+    PageAuditEntry:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/AuditEntry"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
     PageBan:
       type: object
       properties:
@@ -10214,6 +11970,38 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Content"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
+    PageInvitation:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Invitation"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
+    PageMember:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Member"
         next:
           type:
           - string
@@ -10379,6 +12167,9 @@ components:
           type: string
           description: "The version reported at the last sign-in. Absent for anonymous\
             \ callers, and for agents before 0.3.0."
+        ephemeral:
+          type: boolean
+          description: True for a member that vanishes when it stops; otherwise absent.
         key:
           type: string
           description: "The raw Ed25519 public key, in base64url; absent for a name\
@@ -11003,6 +12794,29 @@ components:
       - name
       - nonce
       - signature
+    StatusRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        freeDiskBytes:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: On the fullest volume that the agent writes to.
+          minimum: 0
+        probe:
+          type:
+          - boolean
+          - "null"
+          description: "Whether the tracker connects to your listed addresses, to\
+            \ see if you are reachable."
+        site:
+          type:
+          - string
+          - "null"
+          description: Overrides the site of the machine's invitation.
+          pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
     StoreStatus:
       type: object
       properties:

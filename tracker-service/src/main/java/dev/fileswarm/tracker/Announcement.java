@@ -46,8 +46,9 @@ record Announcement(
     /** Prints the banner for a shared log. The lines with the join secret go to a private file instead. */
     void printWithoutSecrets(PrintStream out, DataFolder folder) {
         List<String> lines = lines(/* terminal= */ true);
-        List<String> secret =
-                lines.stream().filter(line -> line.contains(joinSecret)).toList();
+        List<String> secret = lines.stream()
+                .filter(line -> joinSecret != null && line.contains(joinSecret))
+                .toList();
         if (!secret.isEmpty()) {
             lines.set(lines.indexOf(secret.getFirst()), line("join link", keep(secret, folder)));
             lines.removeAll(secret);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -96,26 +97,39 @@ class AnnouncementTest {
         assertThat(print(true, true, "--open").out()).contains("/install.sh").doesNotContain("secret");
     }
 
+    @Test
+    void a_revoked_link_is_not_printed(@TempDir Path data) {
+        ByteArrayOutputStream journal = new ByteArrayOutputStream();
+
+        banner(null, true).printWithoutSecrets(new PrintStream(journal, true, UTF_8), new DataFolder(data));
+
+        assertThat(journal.toString(UTF_8)).contains("fileswarm admin invite").doesNotContain("#");
+    }
+
     private static Printed print(boolean terminal, String... arguments) {
         return print(terminal, false, arguments);
     }
 
-    private static Printed print(boolean terminal, boolean servesAgent, String... arguments) {
+    private static Announcement banner(String secret, boolean servesAgent, String... arguments) {
         String[] all = Stream.concat(Stream.of("--bind", "0.0.0.0", "--data", "/data"), Stream.of(arguments))
                 .toArray(String[]::new);
         TrackerOptions options =
                 CommandLine.populateCommand(new TrackerCommand(), all).options(Map.of());
         Path data = options.data();
-        Announcement banner = new Announcement(
+        return new Announcement(
                 options,
                 data,
                 options.isHttps() ? new ServerCertificate(data, data, new byte[32]) : null,
                 new OperatorToken("t0ken", true),
                 8420,
                 8421,
-                "secret",
+                secret,
                 HostAddresses.plausible(ADDRESSES),
                 servesAgent);
+    }
+
+    private static Printed print(boolean terminal, boolean servesAgent, String... arguments) {
+        Announcement banner = banner("secret", servesAgent, arguments);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         banner.print(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), terminal);
