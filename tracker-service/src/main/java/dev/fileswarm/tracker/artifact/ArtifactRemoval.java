@@ -25,12 +25,15 @@ class ArtifactRemoval {
     private final VersionStore versions;
     private final WritersStore writers;
     private final Peers peers;
+    private final ArtifactAudit audit;
 
-    ArtifactRemoval(ArtifactStore artifacts, VersionStore versions, WritersStore writers, Peers peers) {
+    ArtifactRemoval(
+            ArtifactStore artifacts, VersionStore versions, WritersStore writers, Peers peers, ArtifactAudit audit) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.writers = writers;
         this.peers = peers;
+        this.audit = audit;
     }
 
     /** Returns false if there was no such artifact. */
@@ -47,6 +50,7 @@ class ArtifactRemoval {
             artifact = artifacts.get(id);
         }
         if (artifact.removedThrough() > 0) versions.deleteThrough(id, artifact.removedThrough());
+        if (removed) audit.removed(id);
         return removed;
     }
 
@@ -65,6 +69,7 @@ class ArtifactRemoval {
             return artifact.withoutVersion(number);
         });
         versions.tombstone(id, number);
+        audit.removed(id, number);
         ArtifactDocument rest = artifacts.update(
                 id,
                 artifact -> versions.page(artifact, Long.MAX_VALUE, 1).isEmpty() ? artifact.toTombstone() : artifact);

@@ -13,17 +13,24 @@ class Publisher {
     private final VersionStore versions;
     private final ArtifactRemoval removal;
     private final WriteRules rules;
+    private final ArtifactAudit audit;
     private final Limits limits;
 
     /** @param created false if the request repeated an earlier one */
     record Result(VersionDocument version, boolean created) {}
 
     Publisher(
-            ArtifactStore artifacts, VersionStore versions, ArtifactRemoval removal, WriteRules rules, Limits limits) {
+            ArtifactStore artifacts,
+            VersionStore versions,
+            ArtifactRemoval removal,
+            WriteRules rules,
+            ArtifactAudit audit,
+            Limits limits) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.removal = removal;
         this.rules = rules;
+        this.audit = audit;
         this.limits = limits;
     }
 
@@ -53,6 +60,7 @@ class Publisher {
                         ? current.withVersion(stored)
                         : current.withUsedNumber(stored.number()));
         boolean isPublished = stored.signature().equals(version.signature()) && published.contains(stored);
+        if (isPublished && created) audit.pushed(author, id, version);
         if (!isPublished || (created && hasLostItsTag(published, version))) throw WriteRules.conflict(id);
         return new Result(stored, created);
     }

@@ -9,11 +9,13 @@ class Tags {
     private final ArtifactStore artifacts;
     private final VersionStore versions;
     private final WriteRules rules;
+    private final ArtifactAudit audit;
 
-    Tags(ArtifactStore artifacts, VersionStore versions, WriteRules rules) {
+    Tags(ArtifactStore artifacts, VersionStore versions, WriteRules rules, ArtifactAudit audit) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.rules = rules;
+        this.audit = audit;
     }
 
     /** Applies a move, and returns the version that the tag now points to. Repeating the tag's last move changes nothing. */
@@ -28,7 +30,10 @@ class Tags {
             rules.requireSigned(author, id, move, version.tree());
             if (artifact.tags().contains(move)) return version;
             rules.requireNext(artifact, move, "counter");
-            if (artifacts.replace(artifact, artifact.withTag(move))) return version;
+            if (artifacts.replace(artifact, artifact.withTag(move))) {
+                audit.moved(author, id, artifact.tag(move.name()), move);
+                return version;
+            }
         }
     }
 
@@ -38,5 +43,6 @@ class Tags {
             if (artifact.tag(tag).isEmpty()) throw NotFound.tag(artifact, tag);
             return artifact.withoutTags(move -> move.name().equals(tag));
         });
+        audit.untagged(id, tag);
     }
 }

@@ -37,12 +37,14 @@ public class WriteAccess {
 
     Author requireAuthor(Caller caller, ArtifactId id) {
         PeerInfo self = peers.keyHolder(caller);
+        refuseEphemeralOwner(self, id);
         return author(self, id)
                 .orElseThrow(() -> notAllowed(self, "'" + id.owner() + "' and its writers can change " + id));
     }
 
     PeerInfo requireOwner(Caller caller, ArtifactId id) {
         PeerInfo self = peers.keyHolder(caller);
+        refuseEphemeralOwner(self, id);
         if (self.name().equals(id.owner())) return self;
         throw notAllowed(self, "'" + id.owner() + "' can make this change to " + id);
     }
@@ -64,6 +66,14 @@ public class WriteAccess {
                         .flatMap(key -> list.stream()
                                 .filter(writer -> writer.admitsKey(key))
                                 .findFirst()));
+    }
+
+    private static void refuseEphemeralOwner(PeerInfo self, ArtifactId id) {
+        if (!self.ephemeral() || !self.name().equals(id.owner())) return;
+        throw new ProblemException(
+                ErrorCode.NOT_ALLOWED,
+                "An ephemeral member cannot own artifacts, because they would vanish with it. Push to OWNER/"
+                        + id.name() + " with a writer key in FILESWARM_WRITER_KEY.");
     }
 
     private static ProblemException notAllowed(PeerInfo self, String rule) {

@@ -6,6 +6,7 @@ import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
@@ -14,11 +15,13 @@ import org.springframework.stereotype.Component;
 class Writers {
     private final WritersStore store;
     private final WriteRules rules;
+    private final ArtifactAudit audit;
     private final Limits limits;
 
-    Writers(WritersStore store, WriteRules rules, Limits limits) {
+    Writers(WritersStore store, WriteRules rules, ArtifactAudit audit, Limits limits) {
         this.store = store;
         this.rules = rules;
+        this.audit = audit;
         this.limits = limits;
     }
 
@@ -43,7 +46,10 @@ class Writers {
             }
             boolean isNew = stored == null || !stored.belongsTo(owner);
             limits.require(Quota.ARTIFACTS_PER_PEER, isNew ? 1 : 0, () -> store.countOf(list.member()));
-            if (stored == null ? store.insert(list) : store.replace(stored, list)) return list;
+            if (stored == null ? store.insert(list) : store.replace(stored, list)) {
+                audit.writersChanged(id, stored == null || isNew ? List.of() : stored.writers(), list.writers());
+                return list;
+            }
         }
     }
 }

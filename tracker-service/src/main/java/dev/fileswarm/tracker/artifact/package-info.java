@@ -7,7 +7,7 @@
  *
  * <p>Knows a tree only by its id and its body's id. It never reads an index, and asks {@code swarm} who holds a tree.
  */
-@ApplicationModule(allowedDependencies = {"shared", "problem", "limit", "store", "peer", "content", "swarm"})
+@ApplicationModule(allowedDependencies = {"shared", "problem", "limit", "store", "audit", "peer", "content", "swarm"})
 @NullMarked
 package dev.fileswarm.tracker.artifact;
 
