@@ -45,7 +45,14 @@ final class IdentityFile {
         UnusableFileException.refuseFolder(file);
         requirePrivate(file);
         if (Files.size(file) > MAX_BYTES) throw damaged(file, "the file is too large", null);
-        String pem = Files.readString(file, StandardCharsets.ISO_8859_1);
+        try {
+            return parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+        } catch (IllegalArgumentException e) {
+            throw damaged(file, e.getMessage(), e);
+        }
+    }
+
+    static PeerIdentity parse(String pem) {
         try {
             KeyFactory factory = KeyFactory.getInstance("Ed25519");
             PrivateKey privateKey = factory.generatePrivate(new PKCS8EncodedKeySpec(block(pem, PRIVATE)));
@@ -53,13 +60,11 @@ final class IdentityFile {
             PeerIdentity identity = new PeerIdentity(privateKey, publicKey);
             byte[] message = "do the two belong together".getBytes(StandardCharsets.UTF_8);
             if (!identity.key().verifies(message, identity.sign(message))) {
-                throw damaged(file, "the public and private keys do not match", null);
+                throw new IllegalArgumentException("the public and private keys do not match");
             }
             return identity;
         } catch (GeneralSecurityException e) {
-            throw damaged(file, "not an Ed25519 key", e); // the JDK names classes of its own
-        } catch (IllegalArgumentException e) {
-            throw damaged(file, e.getMessage(), e);
+            throw new IllegalArgumentException("not an Ed25519 key", e); // the JDK names classes of its own
         }
     }
 

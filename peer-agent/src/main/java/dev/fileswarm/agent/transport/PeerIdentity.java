@@ -39,6 +39,15 @@ public final class PeerIdentity {
         return IdentityFile.loadOrCreate(file);
     }
 
+    /**
+     * Reads the text of a key file.
+     *
+     * @throws IllegalArgumentException if the text is not a matching pair of keys
+     */
+    public static PeerIdentity parse(String pem) {
+        return IdentityFile.parse(pem);
+    }
+
     public PeerKey key() {
         return PeerKey.of(publicKey);
     }

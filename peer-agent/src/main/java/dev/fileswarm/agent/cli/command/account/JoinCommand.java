@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -77,20 +78,28 @@ public final class JoinCommand extends Command {
     @Option(names = JoinThen.DEFAULT_NAME_OPTION, hidden = true)
     String defaultName;
 
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "Become the member NAME again, with a saved copy of its key; - reads it from stdin.")
+    Path keyFile;
+
     @Override
     protected ExitStatus run() throws IOException, AgentException {
         if (site != null) site = Labels.site(site);
         TrackerProxy proxy = Trackers.proxy(invocation());
         JoinLink parsed = withPort(parse(), proxy);
+        SavedKey saved = keyFile == null ? null : SavedKey.read(invocation(), keyFile, name);
         TrackerInfo info;
         try (TrackerClient tracker =
                 new TrackerClient(List.of(parsed.address()), proxy, CallPolicy.QUICK, invocation()::tellRetry)) {
             info = tracker.info();
+            KnownCluster.compare(home().clusterFile(), info);
+            if (saved != null) saved.restore(tracker);
+            else requireSecret(parsed, info);
         } catch (TrackerUnreachableException e) {
             throw unreachable(parsed, e);
         }
-        KnownCluster.compare(home().clusterFile(), info);
-        requireSecret(parsed, info);
         boolean isSameCluster =
                 info.trackerId().equals(config().text("tracker-id").orElse(null));
         boolean isKnown = isSameCluster

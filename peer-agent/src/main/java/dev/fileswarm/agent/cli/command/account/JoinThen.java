@@ -19,7 +19,7 @@ public record JoinThen(List<String> join, List<String> then) {
     /** Tells {@code join} which name to take where there is none. */
     public static final String DEFAULT_NAME_OPTION = "--default-name";
 
-    private static final Set<String> VALUE_OPTIONS = Set.of("--home", "--as", "--tracker", "--name", "--site");
+    private static final Set<String> VALUE_OPTIONS = Set.of("--home", "--as", "--tracker", "--name", "--site", "--key");
     private static final Set<String> SHARED_OPTIONS = Set.of("--home", "--as", "--system", "--json", "-q", "--quiet");
 
     /** The two commands, if the line is a {@code join} that another command follows. */

@@ -1,0 +1,127 @@
+package dev.fileswarm.agent.cli.command.account;
+
+import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.cli.values.Fingerprint;
+import dev.fileswarm.agent.cli.values.Names;
+import dev.fileswarm.agent.daemon.OwnSigner;
+import dev.fileswarm.agent.model.PeerKey;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.SignOn;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.transport.FileModes;
+import dev.fileswarm.agent.transport.PeerIdentity;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A copy of a home's key, with which a new machine becomes that member again. */
+@NullMarked
+final class SavedKey {
+    private static final int MAX_BYTES = 16 * 1024;
+
+    private final Invocation invocation;
+    private final PeerName name;
+    private final String pem;
+    private final PeerIdentity identity;
+
+    private SavedKey(Invocation invocation, PeerName name, String pem) {
+        this.invocation = invocation;
+        this.name = name;
+        this.pem = pem;
+        this.identity = PeerIdentity.parse(pem);
+    }
+
+    /** Reads the key from a file, or from standard input for {@code -}. */
+    static SavedKey read(Invocation invocation, Path source, @Nullable String name) throws IOException {
+        if (name == null)
+            throw CommandFailure.usage("--key needs --name", "add the name that the key was registered with");
+        Surroundings surroundings = invocation.surroundings();
+        byte[] bytes = source.toString().equals("-")
+                ? surroundings.in().readNBytes(MAX_BYTES)
+                : read(surroundings.resolve(source));
+        try {
+            return new SavedKey(invocation, Names.parse(name), new String(bytes, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage(
+                    "invalid key for --key: " + e.getMessage(),
+                    "give a complete copy of the file \"key\" from the old home");
+        }
+    }
+
+    private static byte[] read(Path file) throws IOException {
+        if (!Files.exists(file) || Files.isDirectory(file))
+            throw CommandFailure.notFound("file-not-found", "no such file: " + file, "check the path after --key");
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(MAX_BYTES);
+        }
+    }
+
+    /** Makes this the home's key, once the tracker has confirmed that the name belongs to it. Another key is kept beside it. */
+    void restore(TrackerClient tracker) throws IOException {
+        Path file = invocation.home().keyFile();
+        PeerKey present = Files.exists(file) ? PeerIdentity.loadOrCreate(file).key() : null;
+        if (identity.key().equals(present)) return;
+        requireVacantHome();
+        requireRegistered(tracker);
+        PrivateFiles.createFolder(invocation.home().folder());
+        FileModes.requireSupported(invocation.home().folder());
+        if (present != null) {
+            Path kept = Files.move(file, file.resolveSibling("key." + UUID.randomUUID()));
+            invocation.output().note("moved this home's unused key to " + kept);
+        }
+        PrivateFiles.write(file, pem);
+        invocation
+                .output()
+                .note("restored the key of " + name + "; do not run an agent with it on the old machine any more");
+    }
+
+    private void requireVacantHome() throws IOException {
+        PeerName own = invocation.member().name().orElse(null);
+        if (own != null && !own.equals(name)) {
+            throw CommandFailure.notAllowed(
+                    "another-identity",
+                    "this home is already registered as " + own,
+                    "a home holds only one key",
+                    "restore the key beside it: fileswarm --as " + name + " join 'LINK' --name " + name
+                            + " --key FILE");
+        }
+        if (BackgroundAgent.running(invocation.home()).isPresent())
+            throw CommandFailure.failed(
+                    "home-in-use", "this home's agent is running with another key", null, "fileswarm stop");
+    }
+
+    /** Signs in, because registering would take a mistyped name and so appear to succeed. */
+    private void requireRegistered(TrackerClient tracker) throws IOException {
+        try {
+            new SignOn(
+                            tracker,
+                            new OwnSigner(identity),
+                            invocation.home().trackerId().orElse(null))
+                    .signIn(name, SignOn.ListenPorts.NONE);
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.UNKNOWN_PEER))
+                throw CommandFailure.notFound(
+                        ProblemCode.UNKNOWN_PEER,
+                        name + " is not registered at this tracker",
+                        "check the name; if it was removed, copy the key to "
+                                + invocation.home().keyFile() + " with mode 600 and join without --key");
+            if (!e.is("bad-signature")) throw e;
+            throw CommandFailure.notAllowed(
+                    ProblemCode.NAME_TAKEN,
+                    name + " is registered with another key",
+                    "the given key has the fingerprint " + Fingerprint.of(identity.key()),
+                    "check the name and the key file");
+        }
+    }
+}
