@@ -222,6 +222,7 @@ class ArchitectureTest {
             Map.entry(
                     "cli.access",
                     Set.of(
+                            "artifact",
                             "gateway",
                             "cli.home",
                             "cli.output",
@@ -260,10 +261,21 @@ class ArchitectureTest {
             topic("account", "shell", "localapi", "daemon", "store", "transfer", "transport"),
             topic("admin"),
             topic("gateway", "cli.command.agent", "gateway"),
-            topic("agent", "gateway", "metrics", "demo", "page", "localapi", "daemon", "transport", "transport.tcp"),
+            topic(
+                    "agent",
+                    "transfer",
+                    "gateway",
+                    "metrics",
+                    "demo",
+                    "page",
+                    "localapi",
+                    "daemon",
+                    "transport",
+                    "transport.tcp"),
             topic("rollout", "rollout", "localapi"),
             topic(
                     "share",
+                    "artifact",
                     "cli.command.rollout",
                     "download.job",
                     "tree.share",

@@ -71,8 +71,8 @@ public final class NoticeLines {
                         finished.seconds(),
                         carriers(finished.transports()));
             case Notice.KeyChanged changed ->
-                "REFUSED " + changed.peer() + ": its key has changed; to compare keys: fileswarm fingerprint "
-                        + changed.peer();
+                "REFUSED a private link with " + changed.peer()
+                        + ": its key has changed; to compare keys: fileswarm fingerprint " + changed.peer();
             default -> of(notice);
         };
     }

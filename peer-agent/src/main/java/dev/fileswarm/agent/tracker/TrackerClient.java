@@ -177,6 +177,11 @@ public final class TrackerClient implements AutoCloseable {
         }
     }
 
+    /** An earlier tracker fails with {@link ProblemCode#NOT_FOUND}. */
+    public NameReuse nameReuse() throws TrackerException {
+        return get(new Query("/sessions/current/name-reuse"), Json.type(NameReuse.class));
+    }
+
     public PeerInfo peer(PeerName name) throws TrackerException {
         return get(new Query("/peers/" + Query.segment(name)), PEER);
     }

@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The pinned keys of signers and of partners in private chat. Data links use no pins. The file has a line for each name,
@@ -32,6 +34,16 @@ public final class KnownPeers {
     /** The key that the name is pinned to. */
     public synchronized Optional<PeerKey> keyOf(String trackerId, PeerName name) throws IOException {
         return find(lines(), trackerId, name);
+    }
+
+    /** The pinned key of each name in a cluster, as text. */
+    public synchronized Map<String, String> all(String trackerId) throws IOException {
+        Map<String, String> pins = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String line : lines()) {
+            String[] words = line.strip().split("\\s+");
+            if (words.length == 3 && words[0].equals(trackerId)) pins.putIfAbsent(words[1], words[2]);
+        }
+        return pins;
     }
 
     /**

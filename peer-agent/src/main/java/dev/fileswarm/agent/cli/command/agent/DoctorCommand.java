@@ -15,7 +15,7 @@ import picocli.CommandLine;
         description = "Check your setup and suggest fixes",
         footer = {
             "",
-            "Checks the home and its settings, the tracker, clock, credential, ports and disk. While the agent is running, it",
+            "Checks the home and its settings, the tracker, clock, credential, ports, disk and pins. While the agent is running, it",
             "also tests whether this peer is reachable. Exits with status 1 if there is a problem.",
             "",
             "Examples:",
@@ -33,11 +33,20 @@ public final class DoctorCommand extends Command {
             throw CommandFailure.failed(
                     "problems-found", Count.of(wrong, "problem") + " found", null, "fix them in the order listed");
         }
-        output().line(
-                        findings.stream().anyMatch(DoctorCommand::isAboutSubscription)
-                                ? "the setup is fine, but a subscription needs attention"
-                                : output().wording("No problems found", "all is well"));
+        output().line(conclusion(findings));
         return ExitStatus.OK;
+    }
+
+    private String conclusion(List<Finding> findings) {
+        if (findings.stream().anyMatch(DoctorCommand::isAboutSubscription))
+            return "the setup is fine, but a subscription needs attention";
+        if (findings.stream().anyMatch(DoctorCommand::isAboutKeys))
+            return "the setup is fine, but a changed key needs attention";
+        return output().wording("No problems found", "all is well");
+    }
+
+    private static boolean isAboutKeys(Finding finding) {
+        return finding.about().equals(KeyChanges.ABOUT);
     }
 
     private static boolean isAboutSubscription(Finding finding) {
@@ -45,7 +54,7 @@ public final class DoctorCommand extends Command {
     }
 
     private void show(Finding finding) {
-        String passed = isAboutSubscription(finding) ? "note" : "ok";
+        String passed = isAboutSubscription(finding) || isAboutKeys(finding) ? "note" : "ok";
         String verdict = finding.isFine() ? passed : output().wording("FAIL", "WRONG");
         String text = output().wording(finding.summary(), finding.found());
         output().line(

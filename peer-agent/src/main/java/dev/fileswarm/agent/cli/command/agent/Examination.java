@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.home.SessionFile;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.daemon.AgentSettings;
 import dev.fileswarm.agent.daemon.StartCheck;
@@ -57,6 +58,7 @@ final class Examination {
         boolean isSignedIn = findings.getLast().isFine();
         look("ports", () -> new Reachability(invocation, settings(), isSignedIn ? tracker[0] : null).check());
         look("disk", this::disk);
+        if (isSignedIn && tracker[0] != null && findings.getFirst().isFine()) checkKeys(tracker[0]);
         SubscriptionHealth subscriptions = SubscriptionHealth.of(home);
         findings.addAll(subscriptions.obstacles());
         findings.addAll(subscriptions.leftovers());
@@ -68,6 +70,14 @@ final class Examination {
             findings.add(look.look());
         } catch (IOException | AgentException | RuntimeException e) {
             findings.add(Finding.of(about, Failures.of(e, invocation.surroundings(), invocation.options())));
+        }
+    }
+
+    private void checkKeys(TrackerInfo tracker) {
+        try {
+            findings.addAll(new KeyChanges(invocation).findings(tracker.trackerId()));
+        } catch (IOException | CommandFailure e) {
+            findings.add(Finding.of(KeyChanges.ABOUT, Failures.of(e, invocation.surroundings(), invocation.options())));
         }
     }
 
