@@ -74,7 +74,10 @@ agent_role() {
     for argument; do
         case $argument in
             peer | seed | gateway) role=daemon && break ;;
-            get | pull | push) is_agent_running "$@" || role=transfer ;;
+            get | pull | push)
+                # A job with a writer key runs its own agent.
+                if [ -n "${FILESWARM_WRITER_KEY:-}" ] || ! is_agent_running "$@"; then role=transfer; fi
+                ;;
             id | verify | import | demo) role=transfer ;;
         esac
     done

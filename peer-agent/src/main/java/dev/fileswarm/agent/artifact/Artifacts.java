@@ -20,7 +20,6 @@ import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.service.WriterChange;
 import dev.fileswarm.agent.store.Catalogue;
-import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
@@ -51,6 +50,7 @@ public final class Artifacts {
     private final OwnerKeys keys;
     private final VersionHistory history;
     private final WriterLists writers;
+    private final WriteRights rights;
     private final WriterEditor writerEditor;
     private final GoodVersions goodVersions;
     private final Publisher publisher;
@@ -76,10 +76,11 @@ public final class Artifacts {
         this.keys = new OwnerKeys(knownPeers, trackerId, self, ownKey);
         this.writers = new WriterLists(client, signatures, keys, catalogue);
         Supplier<Verifier> verifiers = () -> new Verifier(signatures, keys, history, writers);
+        this.rights = new WriteRights(tracker, self, signer, keys, writers, signatures);
         this.writerEditor = new WriterEditor(client, self, signer, signatures, writers, clock);
         this.remover = new Remover(client, self, ownKey, history);
         this.goodVersions = new GoodVersions(tracker, verifiers);
-        this.publisher = new Publisher(client, phases, goodVersions, signer, signatures, verifiers, history, clock);
+        this.publisher = new Publisher(client, phases, goodVersions, signatures, verifiers, history, clock);
         this.resolver = new Resolver(client, phases, verifiers, keys, history);
     }
 
@@ -189,16 +190,32 @@ public final class Artifacts {
 
     /** Lets a peer push to one of this peer's artifacts with the key that it has registered, which is pinned. */
     public synchronized WriterChange addWriter(Reference artifact, PeerName peer) throws AgentException, IOException {
+        return addWriter(artifact, peer, () -> pinOwner(peer));
+    }
+
+    /** Lists a writer key under a name, which need not be a member's. It replaces any other key of that name. */
+    public synchronized WriterChange addWriterKey(Reference artifact, PeerName name, PeerKey key)
+            throws AgentException, IOException {
+        rights.requireWriterKeySupport();
+        return addWriter(artifact, name, () -> key);
+    }
+
+    private WriterChange addWriter(Reference artifact, PeerName name, Operation<PeerKey> key)
+            throws AgentException, IOException {
         Reference own = own(artifact, "change the writers of");
-        if (peer.equals(self)) {
+        if (name.equals(self)) {
             throw new AgentException(
                     AgentException.Kind.USAGE,
                     ProblemCode.YOURSELF,
                     "you own " + own + ", and so can always push to it",
                     "name another peer");
         }
-        PeerKey key = pinOwner(peer);
-        return explaining(own, () -> writerEditor.add(own.name(), peer, key));
+        return explaining(own, () -> writerEditor.add(own.name(), name, key.run()));
+    }
+
+    /** Gives this agent the rights of a writer key until it signs out. */
+    public void useWriterKey(WriterKey key) throws AgentException {
+        rights.use(key);
     }
 
     /** Ends a writer's access. The versions and moves that it has signed stay valid. */
@@ -296,17 +313,7 @@ public final class Artifacts {
     }
 
     private WriteAccess access(Reference artifact) throws AgentException, IOException {
-        PeerName owner = ownerOf(artifact);
-        ArtifactName name = artifact.name();
-        if (owner.equals(self)) return new WriteAccess(self, ownKey, name, self);
-        boolean isWriter = writers.current(owner, name).named(self.value()).stream()
-                .anyMatch(writer -> !writer.removed() && writer.key().equals(ownKey.toString()));
-        if (isWriter) return new WriteAccess(owner, keys.pinned(owner).orElseThrow(), name, self);
-        throw new AgentException(
-                AgentException.Kind.NOT_ALLOWED,
-                "not-allowed",
-                "only " + owner + " and its writers can change " + owner + "/" + name + ", and you are " + self,
-                "ask " + owner + " to run: fileswarm writers " + ShellWord.of(name) + " add " + self);
+        return rights.require(ownerOf(artifact), artifact.name());
     }
 
     private PeerName ownerOf(Reference reference) {

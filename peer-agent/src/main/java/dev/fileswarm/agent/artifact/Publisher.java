@@ -14,7 +14,6 @@ import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
 import java.time.Instant;
@@ -41,7 +40,6 @@ final class Publisher {
     private final ArtifactClient tracker;
     private final Phases phases;
     private final GoodVersions goodVersions;
-    private final Signer signer;
     private final Signatures signatures;
     private final Supplier<Verifier> verifiers;
     private final VersionHistory history;
@@ -77,7 +75,6 @@ final class Publisher {
             ArtifactClient tracker,
             Phases phases,
             GoodVersions goodVersions,
-            Signer signer,
             Signatures signatures,
             Supplier<Verifier> verifiers,
             VersionHistory history,
@@ -85,7 +82,6 @@ final class Publisher {
         this.tracker = tracker;
         this.phases = phases;
         this.goodVersions = goodVersions;
-        this.signer = signer;
         this.signatures = signatures;
         this.verifiers = verifiers;
         this.history = history;
@@ -217,7 +213,8 @@ final class Publisher {
                     Math.max(sequence.lastCounter(), known) + 1, clock.now().toEpochMilli());
             long counter = history.reserveCounter(artifact.owner(), artifact.name(), minimum);
             return signatures.sign(
-                    new SignedTag(wanted.tag().name(), counter, artifact.attributed(attributes), "", version), signer);
+                    new SignedTag(wanted.tag().name(), counter, artifact.attributed(attributes), "", version),
+                    artifact.key());
         }
 
         private SignedVersion signVersion(Draft draft) {
@@ -238,7 +235,7 @@ final class Publisher {
                     artifact.attributed(draft.attributes()),
                     "",
                     0);
-            return signatures.sign(version, signer);
+            return signatures.sign(version, artifact.key());
         }
     }
 

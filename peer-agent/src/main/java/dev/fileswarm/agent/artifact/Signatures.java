@@ -32,6 +32,14 @@ final class Signatures {
         return list.withSignature(encode(signer.sign(payload(list))));
     }
 
+    /** The proof that the member with this key holds the writer key. */
+    String prove(WriterKey writer, PeerKey member) {
+        return encode(writer.sign(new Payload("fileswarm-writer-key/1")
+                .field("cluster", trackerId)
+                .field("member-key", member)
+                .finish(Map.of())));
+    }
+
     boolean isValid(SignedVersion version, PeerKey key) {
         return verifies(key, payload(version), version.signature());
     }

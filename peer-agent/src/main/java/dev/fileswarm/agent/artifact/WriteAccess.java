@@ -5,15 +5,17 @@ import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.agent.tracker.Signer;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * An artifact that this peer may push to.
  *
- * @param signer this peer: the owner, or one of its writers
+ * @param signer the owner's name, or a name on its list of writers
+ * @param key this agent's own key, or a writer key
  */
-record WriteAccess(PeerName owner, PeerKey ownerKey, ArtifactName name, PeerName signer) {
+record WriteAccess(PeerName owner, PeerKey ownerKey, ArtifactName name, PeerName signer, Signer key) {
     /** The attributes of a record, with the one that names this peer if it is a writer. */
     Map<String, String> attributed(Map<String, String> attributes) {
         Map<String, String> all = new HashMap<>(attributes);

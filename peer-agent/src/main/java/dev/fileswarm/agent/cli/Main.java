@@ -113,6 +113,8 @@ public final class Main extends GlobalOptions implements Runnable {
                 .findFirst();
         if (options.system && explained.isEmpty() && SystemAccount.runs(parsed))
             return SystemAccount.execute(parsed, options, surroundings);
+        if (explained.isEmpty() && WriterJob.runs(parsed, surroundings))
+            return WriterJob.execute(parsed, options, surroundings);
         int joined = explained.isEmpty() ? AutoJoin.before(parsed, options, surroundings) : ExitStatus.OK.code();
         if (joined != ExitStatus.OK.code()) return joined;
         if (!options.json || explained.isEmpty()) return new CommandLine.RunLast().execute(parsed);

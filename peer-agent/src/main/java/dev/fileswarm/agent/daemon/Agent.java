@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.artifact.WriterKey;
 import dev.fileswarm.agent.download.job.JobManager;
 import dev.fileswarm.agent.download.targets.Meetings;
 import dev.fileswarm.agent.library.Library;
@@ -99,7 +100,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final Listener listener;
     private final Presence presence;
     private final HeldContent held;
-    private final KnownPeers knownPeers;
+    private final Artifacts artifacts;
 
     private final DownloadServices services;
     private final LeftOffers leftOffers;
@@ -114,7 +115,7 @@ public final class Agent implements AgentService, AutoCloseable {
             throws AgentException, IOException {
         this.settings = settings;
         this.tracker = tracker;
-        this.knownPeers = new KnownPeers(settings.knownPeersFile());
+        KnownPeers knownPeers = new KnownPeers(settings.knownPeersFile());
         limit(settings.limits());
         boolean isComplete = false;
         try {
@@ -158,7 +159,7 @@ public final class Agent implements AgentService, AutoCloseable {
             held.restore();
             told.useNames(content -> sharedTrees.nameOf(content).orElseGet(() -> names.of(content)));
             this.leftOffers = opened.add(new LeftOffers(catalogue, held::countPublished));
-            Artifacts artifacts = new Artifacts(
+            this.artifacts = new Artifacts(
                     tracker,
                     trackerId,
                     settings.name(),
@@ -225,6 +226,11 @@ public final class Agent implements AgentService, AutoCloseable {
         String code = refusal instanceof TrackerProblemException problem ? problem.code() : "tracker-refused";
         throw new AgentException(
                 AgentException.Kind.NOT_ALLOWED, code, "the tracker rejected this peer: " + refusal.getMessage(), "");
+    }
+
+    /** Gives this agent the rights of a writer key for as long as it runs. It must be online. */
+    public void useWriterKey(WriterKey key) throws AgentException {
+        artifacts.useWriterKey(key);
     }
 
     /** From now on downloads outlive this agent; those that an earlier one was at are gone on with, and what they left is checked. */

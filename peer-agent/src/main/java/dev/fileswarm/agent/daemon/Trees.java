@@ -3,6 +3,7 @@ package dev.fileswarm.agent.daemon;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.download.targets.TreeEstimates;
 import dev.fileswarm.agent.download.targets.TreeIndexes;
+import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentEvent;
@@ -112,6 +113,13 @@ record Trees(
     public WriterChange addWriter(String artifact, String peer)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> artifacts.addWriter(parse(artifact), parsePeer(peer)));
+    }
+
+    @Override
+    public WriterChange addWriterKey(String artifact, String name, String publicKey)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(
+                () -> artifacts.addWriterKey(parse(artifact), parsePeer(name), PeerKey.parse(publicKey)));
     }
 
     @Override

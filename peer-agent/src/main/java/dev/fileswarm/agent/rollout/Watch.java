@@ -217,6 +217,11 @@ final class Watch {
                     .orElse(copies);
             listener.copies(copies);
             if (copies >= request.copies()) return new WatchResult.Reached();
+            if (request.endsIfSuperseded() && isSuperseded()) {
+                listener.warning(
+                        version + " was superseded before another machine had it, and may not be available later");
+                return new WatchResult.Reached();
+            }
             if (source.problemWith(version).isEmpty()) continue;
             Rollout rollout = readRollout().orElse(null);
             if (rollout == null || rollout.counter() != request.counter()) continue;
@@ -224,6 +229,12 @@ final class Watch {
             if (stalled.isPresent()) return stalled.get();
         } while (poller.awaitNext(request.copies()));
         return new WatchResult.TooFewCopies(copies);
+    }
+
+    private boolean isSuperseded() throws IOException {
+        return readRollout()
+                .filter(now -> now.counter() > request.counter() && now.version() != request.version())
+                .isPresent();
     }
 
     private Optional<Rollout> readRollout() throws IOException {

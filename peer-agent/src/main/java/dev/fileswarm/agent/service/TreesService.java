@@ -45,6 +45,10 @@ public interface TreesService {
     /** Lets a peer push to one of this peer's artifacts. */
     WriterChange addWriter(String artifact, String peer) throws AgentException, IOException, InterruptedException;
 
+    /** Lets the holders of a writer key push under a name. The agent gets only the public key. */
+    WriterChange addWriterKey(String artifact, String name, String publicKey)
+            throws AgentException, IOException, InterruptedException;
+
     /** Ends a writer's access. What it has pushed stays valid. */
     WriterChange removeWriter(String artifact, String peer) throws AgentException, IOException, InterruptedException;
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param live whether to wait until the subscribers run the version
  * @param requirement which subscribers that means
  * @param copies how many other machines must hold the version; 0 for none
+ * @param endsIfSuperseded whether to stop waiting for copies when the tag moves to another version
  * @param self the machine whose own copy does not count; null for a home without a name
  * @param needsSource whether to give up when the subscribers wait for a version that no online machine holds
  */
@@ -22,6 +23,7 @@ public record WatchRequest(
         boolean live,
         Requirement requirement,
         int copies,
+        boolean endsIfSuperseded,
         @Nullable String self,
         boolean needsSource,
         long timeoutMillis) {}

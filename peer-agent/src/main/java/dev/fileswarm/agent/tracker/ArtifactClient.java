@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import java.util.List;
@@ -197,6 +198,14 @@ public final class ArtifactClient {
                 "PUT",
                 new Query(path(list.owner(), list.name()) + "/writers"),
                 new WritersBody(list.counter(), list.writers(), list.signature()));
+    }
+
+    /** Gives this member the rights of a writer key until it signs out. */
+    public void proveWriterKey(PeerKey key, String signature) throws TrackerException {
+        tracker.send(
+                "PUT",
+                new Query("/sessions/current/writer-key"),
+                Map.of("key", key.toString(), "signature", signature));
     }
 
     private static Query tagPath(PeerName owner, ArtifactName name, String tag) {

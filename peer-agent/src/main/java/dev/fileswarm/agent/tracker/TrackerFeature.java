@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 public enum TrackerFeature {
     /** Registering and signing in take the agent's version. */
     AGENT_VERSION("agent-version"),
+    /** A member can prove a writer key. */
+    WRITER_KEYS("writer-keys"),
 
     /** Rollouts obey the attributes {@code batch}, {@code canary-group} and {@code pause}, and can be promoted. */
     ROLLOUT_BATCHES("rollout-batches"),

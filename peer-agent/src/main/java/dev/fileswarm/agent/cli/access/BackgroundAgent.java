@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.artifact.WriterKey;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -79,6 +80,7 @@ public final class BackgroundAgent {
         try {
             Optional<AgentService> running = current(invocation);
             if (running.isPresent()) return running.get();
+            if (invocation.isJob()) throw new InterruptedException(); // only a signal ends the agent of a job
             String name = invocation.config().name().orElseThrow(() -> noName(invocation));
             SignedOut.refuse(invocation);
             Optional<String> service = service(invocation);
@@ -148,6 +150,7 @@ public final class BackgroundAgent {
         builder.environment().putAll(invocation.surroundings().environment());
         builder.environment()
                 .merge(JAVA_OPTIONS, LOG_MORE, (given, more) -> more + " " + given); // what was given counts
+        builder.environment().remove(WriterKey.VARIABLE); // hooks would inherit it
         builder.directory(home.folder().toFile()); // or it would hold the one where the command was given
         return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(home.agentLog().toFile()))

@@ -25,6 +25,7 @@ public final class Invocation implements AutoCloseable {
     private Trackers.Choice trackers;
     private TrackerClient client;
     private Member member;
+    private boolean isJob;
     private volatile boolean hasStartedAgent;
 
     public Invocation(Surroundings surroundings, GlobalOptions options) {
@@ -57,6 +58,17 @@ public final class Invocation implements AutoCloseable {
     public Home home() {
         if (home == null) home = Home.choose(surroundings, options.home, options.as);
         return home;
+    }
+
+    /** Makes this command a CI job, in the given home. Call it before the command runs. */
+    public void becomeJob(Home jobHome) {
+        home = jobHome;
+        isJob = true;
+    }
+
+    /** Whether the agent ends with this command, and takes its copies with it. */
+    public boolean isJob() {
+        return isJob;
     }
 
     public Config config() {

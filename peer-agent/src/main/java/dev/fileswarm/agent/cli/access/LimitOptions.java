@@ -31,6 +31,16 @@ public final class LimitOptions {
         return new Limits(rate(up, "limit-up", config), rate(down, "limit-down", config));
     }
 
+    /** Moves the limits to the result, for an agent that is started before the command runs. */
+    public LimitOptions take() {
+        LimitOptions taken = new LimitOptions();
+        taken.up = up;
+        taken.down = down;
+        up = null;
+        down = null;
+        return taken;
+    }
+
     /** What is wrong is told before anything is done. */
     public void requireSense() {
         if (up != null) Rates.parse(up, "--limit-up");

@@ -9,15 +9,22 @@ import java.time.Duration;
  * @param live whether to wait until the subscribers run the version
  * @param requirement which subscribers that means
  * @param copies how many other peers must hold the version; 0 for none
+ * @param endsIfSuperseded whether to stop waiting for copies when the tag moves to another version
  * @param needsSource whether to give up when the subscribers wait for a version that no online machine holds
  * @param timeout for the whole wait
  */
-public record Goal(boolean live, Requirement requirement, int copies, boolean needsSource, Duration timeout) {
+public record Goal(
+        boolean live,
+        Requirement requirement,
+        int copies,
+        boolean endsIfSuperseded,
+        boolean needsSource,
+        Duration timeout) {
     public boolean waits() {
         return live || copies > 0;
     }
 
     Goal needingSource() {
-        return new Goal(live, requirement, copies, /* needsSource= */ true, timeout);
+        return new Goal(live, requirement, copies, endsIfSuperseded, /* needsSource= */ true, timeout);
     }
 }

@@ -113,6 +113,7 @@ public final class RolloutWatch implements RolloutsService.WatchListener {
                 goal.live() && !fields.containsKey("rollout"),
                 goal.requirement(),
                 goal.copies(),
+                goal.endsIfSuperseded(),
                 invocation.config().name().orElse(null),
                 goal.needsSource(),
                 goal.timeout().minusNanos(System.nanoTime() - startNanos).toMillis());

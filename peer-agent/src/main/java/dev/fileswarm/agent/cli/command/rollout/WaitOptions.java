@@ -53,8 +53,25 @@ public final class WaitOptions {
                 live,
                 parse(Objects.requireNonNullElse(requirement, "online")),
                 copies == null ? 0 : copies,
+                /* endsIfSuperseded= */ false,
                 /* needsSource= */ false,
-                timeout == null ? DEFAULT_TIMEOUT : Times.parse("--timeout", timeout));
+                timeout());
+    }
+
+    /** The goal of a push whose agent ends with it: by default, that one other machine has the version. */
+    public Goal goalOfJob() {
+        if (live || copies != null || requirement != null) return goal();
+        return new Goal(
+                /* live= */ false,
+                new Requirement.Online(),
+                1,
+                /* endsIfSuperseded= */ true,
+                /* needsSource= */ false,
+                timeout());
+    }
+
+    private Duration timeout() {
+        return timeout == null ? DEFAULT_TIMEOUT : Times.parse("--timeout", timeout);
     }
 
     private static Requirement parse(String text) {

@@ -18,6 +18,7 @@ import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
@@ -59,6 +60,9 @@ import picocli.CommandLine.Parameters;
             "",
             "With --wait, the status is 0 once the version is live on at least one subscriber",
             "and on all that were online at the start. A failure or the timeout is status 1.",
+            "",
+            "With FILESWARM_WRITER_KEY and FILESWARM_JOIN_LINK set, it runs as a CI job: it",
+            "waits for at least one other copy, and leaves no agent or member behind.",
             "",
             "Examples:",
             "  fileswarm push ./checkpoint model -m 'epoch 12'",
@@ -137,7 +141,7 @@ public final class PushCommand extends Command {
                 /* move= */ false,
                 strategy.strategy(),
                 allowEmpty);
-        Goal goal = waiting.goal();
+        Goal goal = invocation().isJob() ? waiting.goalOfJob() : waiting.goal();
         if (dryRun) return list(request, options);
         limits.requireSense();
         limits.requireNoAgent(home());
@@ -147,6 +151,7 @@ public final class PushCommand extends Command {
                 && !request.name().contains("/")) {
             new ArtifactLookup(invocation()).noteNamesakes(report.version());
         }
+        if (report.created() && report.version().number() == 1) noteOwnerKey(report.version());
         Map<String, Object> fields = PushLines.fields(request, report);
         RolloutId rollout =
                 RolloutId.of(report.version(), PushTarget.parse(request.name()).tag(), report.counter());
@@ -171,6 +176,13 @@ public final class PushCommand extends Command {
         output.progress("");
         PushLines.print(output, request, report);
         return report;
+    }
+
+    private void noteOwnerKey(ArtifactVersion first) {
+        if (!member().requireName().equals(new PeerName(first.owner()))) return;
+        output().note("back up " + home().keyFile() + ": it owns " + first.owner() + "/" + first.name()
+                + " and cannot be replaced; to restore it on a new machine: fileswarm join 'LINK' --name "
+                + first.owner() + " --key FILE");
     }
 
     private String target(Path source) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.artifact.WriterKey;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.NamedPeer;
@@ -24,6 +25,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists, adds and removes the writers of an artifact. */
@@ -37,7 +39,8 @@ import picocli.CommandLine.Parameters;
             "decides what the subscribers run. Only the owner removes versions or tags.",
             "",
             "Examples:",
-            "  fileswarm writers model add ci",
+            "  fileswarm writers model add ben",
+            "  fileswarm writers model add ci --new-key",
             "  fileswarm writers model remove ci",
             "  fileswarm writers anna/model"
         })
@@ -64,6 +67,12 @@ public final class WritersCommand extends Command {
     @Nullable
     String peer;
 
+    @Option(
+            names = "--new-key",
+            description =
+                    "With add: print a new secret for FILESWARM_WRITER_KEY in CI jobs. PEER is then only a label, whose earlier key stops working.")
+    boolean newKey;
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Reference given = ArtifactLookup.parse(name);
@@ -76,9 +85,14 @@ public final class WritersCommand extends Command {
             throw CommandFailure.usage(
                     "no peer given", "fileswarm writers " + ShellWord.of(given) + " " + action + " PEER");
         }
+        if (newKey && action != Action.ADD) {
+            throw CommandFailure.usage(
+                    "--new-key needs add", "fileswarm writers " + ShellWord.of(given) + " add NAME --new-key");
+        }
         PeerName owner = given.owner() == null ? member().requireName() : given.owner();
         Reference artifact = new Reference(owner, given.name(), Reference.Tag.LATEST);
         if (peer == null) list(artifact);
+        else if (newKey) addKey(artifact, Names.parse(peer));
         else if (action == Action.ADD) add(owner, artifact, Names.parse(peer));
         else remove(artifact, Names.parse(peer));
         return ExitStatus.OK;
@@ -106,7 +120,28 @@ public final class WritersCommand extends Command {
                 + ", with the key " + fingerprint(change.writer()));
         if (isNew) output().note(artifact + " has no versions yet; the first push creates it");
         output().line("on " + registered + ": fileswarm push PATH " + ShellWord.of(artifact));
-        printResult(artifact, change);
+        output().result(fields(artifact, change));
+    }
+
+    /** Standard output gets only the secret, so that it can be piped into a secret store. */
+    private void addKey(Reference artifact, PeerName label) throws IOException, AgentException, InterruptedException {
+        WriterKey key = WriterKey.generate();
+        WriterChange change = FetchingAgent.lookUp(invocation(), agent -> {
+            boolean replaces = agent.trees().writers(artifact.toString()).stream()
+                    .anyMatch(writer -> !writer.removed() && writer.name().equalsIgnoreCase(label.value()));
+            WriterChange added = agent.trees()
+                    .addWriterKey(artifact.toString(), label.value(), key.key().toString());
+            if (replaces) output().warn("the earlier key of " + label + " can no longer push to " + artifact);
+            return added;
+        });
+        output().note(label + " is now a writer of " + artifact + "; store this secret as " + WriterKey.VARIABLE
+                + ", because it is not shown again");
+        output().line(key.secret());
+        output().note(
+                        "a job also needs FILESWARM_JOIN_LINK; ask the operator to run: fileswarm admin invite --ephemeral --uses unlimited --expires never");
+        Map<String, Object> fields = fields(artifact, change);
+        fields.put("secret", key.secret());
+        output().result(fields);
     }
 
     private void remove(Reference artifact, PeerName removed) throws IOException, AgentException, InterruptedException {
@@ -114,15 +149,15 @@ public final class WritersCommand extends Command {
                 invocation(), agent -> agent.trees().removeWriter(artifact.toString(), removed.value()));
         output().done(change.writer().name() + " is no longer a writer of " + artifact
                 + "; the versions that it has pushed stay valid");
-        printResult(artifact, change);
+        output().result(fields(artifact, change));
     }
 
-    private void printResult(Reference artifact, WriterChange change) {
+    private static Map<String, Object> fields(Reference artifact, WriterChange change) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("artifact", artifact.toString());
         fields.putAll(fields(change.writer()));
         fields.put("changed", change.changed());
-        output().result(fields);
+        return fields;
     }
 
     private static Map<String, Object> fields(ArtifactWriter writer) {
