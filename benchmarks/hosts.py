@@ -175,14 +175,25 @@ class Agents:
                 fail(f"a process ended: {open(path).read()}")
             time.sleep(0.05)
 
+    def fetch_request(self, path: str, folder: str, transport: str = "auto", source: str | None = None) -> dict:
+        """The body of a download call. BenchmarkCallsTest checks the template against the agent."""
+        with open(os.path.join(os.path.dirname(__file__), "fetch-request.json")) as file:
+            request = json.load(file)
+        request["content"] = self.contents[path]
+        request["destination"].update(folder=folder, name=os.path.basename(path))
+        request["options"].update({"transport": transport.upper(), "from": source})
+        return request
+
     def call(self, host, path, body=None):
         """Asks the local API; the calling thread is on the host. Yields (seconds, kind, value) of each part of the answer."""
         with open(os.path.join(self.home(host), "agent.json")) as file:
             address = json.load(file)
         connection = http.client.HTTPConnection("127.0.0.1", address["port"])
         headers = {"Authorization": "Bearer " + address["token"], "Content-Type": "application/json"}
-        connection.request("POST" if body else "GET", "/api/" + path, json.dumps(body) if body else None, headers)
+        connection.request("POST" if "." in path else "GET", "/api/" + path, json.dumps(body) if body else None, headers)
         answer = connection.getresponse()
+        if answer.status != 200:
+            raise RuntimeError(f"the local API answered {path} with {answer.status}: {answer.read().decode()}")
         while head := answer.read(5):
             kind, length = struct.unpack(">BI", head)
             value = json.loads(answer.read(length))
