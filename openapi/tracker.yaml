@@ -579,6 +579,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -657,6 +666,803 @@ paths:
       summary: Get an artifact with its latest version
       tags:
       - artifacts
+  /api/v1/artifacts/{owner}/{name}/grants:
+    post:
+      description: "For its readers. A grant names your key, and lasts a day or until\
+        \ the next epoch."
+      operationId: createGrant
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Grant"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                readers-not-found:
+                  $ref: "#/components/examples/readers-not-found"
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found. `readers-not-found`: The artifact\
+            \ has no list of readers."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Get a grant to download a private artifact
+      tags:
+      - artifacts
+  /api/v1/artifacts/{owner}/{name}/readers:
+    get:
+      description: For its readers and operators. A public artifact has no list.
+      operationId: getReaders
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Readers"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                readers-not-found:
+                  $ref: "#/components/examples/readers-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`readers-not-found`: The artifact has no list of readers."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Get the readers of a private artifact
+      tags:
+      - artifacts
+    put:
+      description: "For the owner and operators, also before the first version. Makes\
+        \ the artifact private for good. A writer may only repeat the current list."
+      operationId: setReaders
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      requestBody:
+        content:
+          application/json:
+            examples:
+              group:
+                summary: One group
+                value:
+                  readers:
+                  - '@gpu'
+            schema:
+              $ref: "#/components/schemas/ReadersRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Readers"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Replace the readers of an artifact
+      tags:
+      - artifacts
+  /api/v1/artifacts/{owner}/{name}/readers/{reader}:
+    delete:
+      description: "For the owner and operators. The artifact stays private, also\
+        \ without readers."
+      operationId: removeReader
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - example: '@gpu'
+        in: path
+        name: reader
+        required: true
+        schema:
+          type: string
+          pattern: "^(@[a-z0-9][a-z0-9._-]{0,31}|[A-Za-z0-9][A-Za-z0-9._-]{0,31})$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Readers"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                readers-not-found:
+                  $ref: "#/components/examples/readers-not-found"
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found. `readers-not-found`: The artifact\
+            \ has no list of readers."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Remove a reader
+      tags:
+      - artifacts
+    put:
+      description: For the owner and operators. Makes the artifact private for good.
+        A member is listed with its current key.
+      operationId: addReader
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - example: '@gpu'
+        in: path
+        name: reader
+        required: true
+        schema:
+          type: string
+          pattern: "^(@[a-z0-9][a-z0-9._-]{0,31}|[A-Za-z0-9][A-Za-z0-9._-]{0,31})$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Readers"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Add a reader
+      tags:
+      - artifacts
   /api/v1/artifacts/{owner}/{name}/sequence:
     get:
       description: "A new version must exceed both. Also answers for a name that is\
@@ -722,6 +1528,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "406":
           content:
             application/problem+json:
@@ -871,6 +1686,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -1180,6 +2004,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -1552,6 +2385,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -2103,6 +2945,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -2246,6 +3097,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -4466,6 +5326,7 @@ paths:
         | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
         | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
         | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
+        | `readers` | `{artifact}`: the readers of a private artifact that you read have changed; renew its grant |
         | `resync` | `{reason}`: events were missed; reload the resources |
         | `cursor` | `{}`: only advances the event id |
         | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced`, `narrowed` or `signed-out`; the stream ends |
@@ -8410,6 +9271,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -8565,6 +9435,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -9071,6 +9950,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -10697,6 +11585,15 @@ components:
         status: 409
         title: Peer offline
         type: urn:fileswarm:problem:peer-offline
+    readers-not-found:
+      summary: The artifact has no list of readers
+      value:
+        code: readers-not-found
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 404
+        title: The artifact has no list of readers
+        type: urn:fileswarm:problem:readers-not-found
     rollout-not-paused:
       summary: The rollout is not paused
       value:
@@ -11013,6 +11910,9 @@ components:
         owner:
           type: string
           example: ann
+        private:
+          type: boolean
+          description: True if only its readers can see it; otherwise absent.
       required:
       - name
       - online
@@ -11289,6 +12189,14 @@ components:
           type: string
         message:
           type: string
+    Grant:
+      type: object
+      properties:
+        grant:
+          type: string
+          description: As docs/internals/wire-protocol.md specifies it.
+      required:
+      - grant
     HeartbeatAnswer:
       type: object
       properties:
@@ -11322,6 +12230,11 @@ components:
           type: string
           format: date-time
           description: When the lease expires.
+        readersVersion:
+          type: integer
+          format: int64
+          description: Changes with the readers of any artifact. Renew your grants
+            when it does.
         sequence:
           type: integer
           format: int64
@@ -12446,6 +13359,63 @@ components:
       - tag
       - time
       - tree
+    Reader:
+      type: object
+      properties:
+        key:
+          type: string
+          description: The member's key when it was added.
+        name:
+          type: string
+          description: "A member, or a group after `@`."
+          example: '@gpu'
+        stale:
+          type: boolean
+          description: "Whether the name no longer has that key, and so has no access."
+      required:
+      - name
+      - stale
+    Readers:
+      type: object
+      description: "Who may read a private artifact, besides its owner and writers."
+      properties:
+        epoch:
+          type: integer
+          format: int64
+          description: Increases when a member loses access.
+        name:
+          type: string
+          example: model
+        owner:
+          type: string
+          example: ann
+        readers:
+          type: array
+          items:
+            $ref: "#/components/schemas/Reader"
+        salt:
+          type: string
+          description: Every new version must carry this in its attribute `private`.
+      required:
+      - epoch
+      - name
+      - owner
+      - readers
+      - salt
+    ReadersRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        readers:
+          type: array
+          description: "Names of members, and of groups after `@`."
+          items:
+            type: string
+            pattern: "^(@[a-z0-9][a-z0-9._-]{0,31}|[A-Za-z0-9][A-Za-z0-9._-]{0,31})$"
+          maxItems: 200
+          minItems: 0
+      required:
+      - readers
     RegisterRequest:
       type: object
       if:

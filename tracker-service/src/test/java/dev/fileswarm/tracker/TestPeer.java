@@ -114,6 +114,12 @@ public final class TestPeer {
                 "udpPort", udpPort);
     }
 
+    public Api.Answer registerAsVersion(String agentVersion) {
+        Map<String, Object> request = registration(challenge("register").is(201), 42_000, 42_001);
+        request.put("agentVersion", agentVersion);
+        return keep(api.post("/api/v1/peers", request));
+    }
+
     public String key() {
         byte[] encoded = keys.getPublic().getEncoded();
         return base64Url(Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));

@@ -76,7 +76,7 @@ class ArtifactController {
     }
 
     @Operation(operationId = "getArtifact", summary = "Get an artifact with its latest version")
-    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND})
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}")
     ArtifactView get(@PathVariable PeerName owner, @PathVariable String name, Caller caller) {
         return queries.artifact(new ArtifactId(owner, name), caller);
@@ -104,10 +104,10 @@ class ArtifactController {
             summary = "Get the last version number and tag counter",
             description = "A new version must exceed both. Also answers for a name that is unused or was removed."
                     + " After a restore from a backup, lastNumber includes the versions that subscribers report.")
-    @Fails(ErrorCode.VALIDATION_FAILED)
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}/sequence")
-    SequenceView sequence(@PathVariable PeerName owner, @PathVariable String name) {
-        return queries.sequence(new ArtifactId(owner, name));
+    SequenceView sequence(@PathVariable PeerName owner, @PathVariable String name, Caller caller) {
+        return queries.sequence(new ArtifactId(owner, name), caller);
     }
 
     @Operation(
@@ -144,7 +144,7 @@ class ArtifactController {
     }
 
     @Operation(operationId = "listVersions", summary = "List an artifact's versions", description = "Newest first.")
-    @Fails(ErrorCode.ARTIFACT_NOT_FOUND)
+    @Fails({ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}/versions")
     Page<VersionView> versions(
             @PathVariable PeerName owner,
@@ -156,7 +156,12 @@ class ArtifactController {
     }
 
     @Operation(operationId = "getVersion", summary = "Get a version by its number")
-    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.VERSION_NOT_FOUND})
+    @Fails({
+        ErrorCode.VALIDATION_FAILED,
+        ErrorCode.ARTIFACT_NOT_FOUND,
+        ErrorCode.VERSION_NOT_FOUND,
+        ErrorCode.NOT_ALLOWED
+    })
     @GetMapping("/{owner}/{name}/versions/{number}")
     VersionView version(
             @PathVariable PeerName owner,
@@ -199,7 +204,7 @@ class ArtifactController {
     }
 
     @Operation(operationId = "listTags", summary = "List an artifact's tags", description = "By name.")
-    @Fails(ErrorCode.ARTIFACT_NOT_FOUND)
+    @Fails({ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}/tags")
     Page<TagView> tags(
             @PathVariable PeerName owner,
@@ -211,7 +216,7 @@ class ArtifactController {
     }
 
     @Operation(operationId = "getTag", summary = "Get a tag and the version that it points to")
-    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}/tags/{tag}")
     TagView tag(@PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
         TagMove.requireValidName(tag);

@@ -9,6 +9,7 @@ import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.swarm.CompleteCopies;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +36,14 @@ class ArtifactQueries {
     private final CompleteCopies copies;
     private final WriterKeys writerKeys;
     private final ReportedNumbers reported;
+    private final ReadAccess access;
 
     /** An artifact whose owner is still registered. */
-    private record Owned(ArtifactDocument artifact, PeerInfo owner) {
-        static Optional<Owned> of(ArtifactDocument artifact, @Nullable PeerInfo owner) {
+    record Owned(ArtifactDocument artifact, PeerInfo owner, Audience audience) {
+        static Optional<Owned> of(ArtifactDocument artifact, @Nullable PeerInfo owner, Audience audience) {
             return owner == null || !artifact.belongsTo(owner)
                     ? Optional.empty()
-                    : Optional.of(new Owned(artifact, owner));
+                    : Optional.of(new Owned(artifact, owner, audience));
         }
 
         String versionKey(TagMove move) {
@@ -55,7 +58,8 @@ class ArtifactQueries {
             Blocks blocks,
             CompleteCopies copies,
             WriterKeys writerKeys,
-            ReportedNumbers reported) {
+            ReportedNumbers reported,
+            ReadAccess access) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.peers = peers;
@@ -63,30 +67,47 @@ class ArtifactQueries {
         this.copies = copies;
         this.writerKeys = writerKeys;
         this.reported = reported;
+        this.access = access;
     }
 
     Page<ArtifactView> list(ArtifactStore.Filter filter, @Nullable String after, int limit, Caller reader) {
-        Page<ArtifactDocument> page = Page.cut(
-                artifacts.page(filter, Cursor.ARTIFACTS.key(after), limit + 1),
+        // Filtered before the page is cut, because a cursor contains the name of the page's last artifact.
+        Predicate<Audience> isVisible = access.filterFor(reader);
+        List<Owned> visible = new ArrayList<>();
+        String position = Cursor.ARTIFACTS.key(after);
+        for (int count = limit + 1; visible.size() <= limit; count = Page.MAX_LIMIT) {
+            List<ArtifactDocument> found = artifacts.page(filter, position, count);
+            owned(found).filter(owned -> isVisible.test(owned.audience())).forEach(visible::add);
+            if (found.size() < count) break;
+            position = found.getLast().id();
+        }
+        Page<Owned> page = Page.cut(
+                visible,
                 limit,
-                artifact -> Cursor.ARTIFACTS.behind(artifact.id()));
-        Map<PeerName, PeerInfo> owners = peers.findAll(page.items().stream()
-                .map(artifact -> PeerName.of(artifact.owner()))
-                .collect(Collectors.toSet()));
-        List<Owned> owned = page.items().stream()
-                .flatMap(artifact -> Owned.of(artifact, owners.get(PeerName.of(artifact.owner()))).stream())
-                .toList();
-        return new Page<>(views(owned, blocks.sightOf(reader)), page.next());
+                owned -> Cursor.ARTIFACTS.behind(owned.artifact().id()));
+        return new Page<>(views(page.items(), blocks.sightOf(reader)), page.next());
+    }
+
+    /** Adds the owners and audiences. Leaves out tombstones, and the artifacts of former owners. */
+    Stream<Owned> owned(List<ArtifactDocument> found) {
+        List<ArtifactId> ids = found.stream().map(ArtifactDocument::artifactId).toList();
+        Function<ArtifactId, Audience> audiences = access.audiencesOf(ids);
+        Map<PeerName, PeerInfo> owners =
+                peers.findAll(ids.stream().map(ArtifactId::owner).collect(Collectors.toSet()));
+        return found.stream()
+                .flatMap(artifact -> Owned.of(
+                        artifact, owners.get(PeerName.of(artifact.owner())), audiences.apply(artifact.artifactId()))
+                        .stream());
     }
 
     ArtifactView artifact(ArtifactId id, Caller reader) {
-        return views(List.of(existing(id)), blocks.sightOf(reader)).stream()
+        return views(List.of(existing(id, reader)), blocks.sightOf(reader)).stream()
                 .findFirst()
                 .orElseThrow(() -> NotFound.artifact(id));
     }
 
     TagView tag(ArtifactId id, String name, Caller reader) {
-        Owned owned = existing(id);
+        Owned owned = existing(id, reader);
         return views(owned, owned.artifact().tag(name).stream().toList(), blocks.sightOf(reader)).stream()
                 .findFirst()
                 .orElseThrow(() -> NotFound.tag(owned.artifact(), name));
@@ -94,7 +115,7 @@ class ArtifactQueries {
 
     Page<TagView> tags(ArtifactId id, @Nullable String after, int limit, Caller reader) {
         String previous = Objects.requireNonNullElse(Cursor.TAGS.key(after), "");
-        Owned owned = existing(id);
+        Owned owned = existing(id, reader);
         Page<TagMove> page = Page.cut(
                 owned.artifact().tags().stream()
                         .filter(move -> move.name().compareTo(previous) > 0)
@@ -106,7 +127,7 @@ class ArtifactQueries {
     }
 
     VersionView version(ArtifactId id, long number, @Nullable PeerName except, Caller reader) {
-        Owned owned = existing(id);
+        Owned owned = existing(id, reader);
         VersionDocument version = versions.find(id, number)
                 .filter(owned.artifact()::contains)
                 .orElseThrow(() -> NotFound.version(id, number));
@@ -122,7 +143,7 @@ class ArtifactQueries {
 
     Page<VersionView> versions(ArtifactId id, @Nullable String after, int limit, Caller reader) {
         long below = after == null ? Long.MAX_VALUE : Cursor.VERSIONS.number(after);
-        Owned owned = existing(id);
+        Owned owned = existing(id, reader);
         ArtifactDocument artifact = owned.artifact();
         Page<VersionDocument> page = Page.cut(
                 versions.page(artifact, below, limit + 1),
@@ -138,8 +159,9 @@ class ArtifactQueries {
     }
 
     /** Includes the numbers that only subscribers remember, because they refuse another version under one of those. */
-    SequenceView sequence(ArtifactId id) {
+    SequenceView sequence(ArtifactId id, Caller reader) {
         ArtifactDocument artifact = artifacts.get(id);
+        if (!access.mayRead(reader, access.audienceOf(id))) return new SequenceView(0, 0);
         long limit = Math.min(artifact.lastNumber() + MAX_FORGOTTEN_VERSIONS, WriteRules.MAX_NUMBER_JUMP - 1);
         List<TagId> tags =
                 artifact.tags().stream().map(move -> new TagId(id, move.name())).toList();
@@ -152,12 +174,12 @@ class ArtifactQueries {
     }
 
     Optional<TagView> view(CurrentTag tag, Sight sight) {
-        return views(new Owned(tag.artifact(), tag.owner()), List.of(tag.move()), sight).stream()
+        return views(new Owned(tag.artifact(), tag.owner(), tag.audience()), List.of(tag.move()), sight).stream()
                 .findFirst();
     }
 
-    private Owned existing(ArtifactId id) {
-        return Owned.of(artifacts.get(id), peers.find(id.owner()).orElse(null))
+    private Owned existing(ArtifactId id, Caller reader) {
+        return Owned.of(artifacts.get(id), peers.find(id.owner()).orElse(null), access.requireVisible(reader, id))
                 .orElseThrow(() -> NotFound.artifact(id));
     }
 
@@ -174,13 +196,15 @@ class ArtifactQueries {
         String owner = owned.owner().name().text();
         String name = owned.artifact().name();
         boolean online = sight.see(owned.owner()).online();
+        Boolean restricted = owned.audience().isPrivate() ? true : null;
         TagMove latest = owned.artifact().latest();
         if (latest != null) {
             return view(owned, latest, latestVersions, sight)
-                    .map(tag -> new ArtifactView(owner, name, online, tag, null));
+                    .map(tag -> new ArtifactView(owner, name, online, tag, null, restricted));
         }
         return versions.newest(owned.artifact())
-                .map(newest -> new ArtifactView(owner, name, online, null, view(owned.owner(), name, newest, sight)));
+                .map(newest -> new ArtifactView(
+                        owner, name, online, null, view(owned.owner(), name, newest, sight), restricted));
     }
 
     /** Leaves out tags whose version was removed after they were read. */

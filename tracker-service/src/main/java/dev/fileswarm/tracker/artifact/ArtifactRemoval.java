@@ -15,7 +15,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Removes artifacts and versions on request, and artifacts and lists of writers when their owner deregisters. A tombstone always stays. */
+/** Removes artifacts and versions on request, and artifacts and lists of writers and readers when their owner deregisters. A tombstone always stays. */
 @Component
 class ArtifactRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactRemoval.class);
@@ -26,14 +26,21 @@ class ArtifactRemoval {
     private final WritersStore writers;
     private final Peers peers;
     private final ArtifactAudit audit;
+    private final ReadersStore readers;
 
     ArtifactRemoval(
-            ArtifactStore artifacts, VersionStore versions, WritersStore writers, Peers peers, ArtifactAudit audit) {
+            ArtifactStore artifacts,
+            VersionStore versions,
+            WritersStore writers,
+            Peers peers,
+            ArtifactAudit audit,
+            ReadersStore readers) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.writers = writers;
         this.peers = peers;
         this.audit = audit;
+        this.readers = readers;
     }
 
     /** Returns false if there was no such artifact. */
@@ -99,6 +106,7 @@ class ArtifactRemoval {
             Set<String> members = new HashSet<>(artifacts.members());
             members.addAll(versions.members());
             members.addAll(writers.members());
+            readers.all().forEach(list -> members.add(list.member()));
             Membership.ended(members, peers).forEach(this::removeAllOf);
         } catch (RuntimeException e) {
             LOG.debug("A sweep of artifacts failed and will be repeated", e);
@@ -109,5 +117,6 @@ class ArtifactRemoval {
         artifacts.ofMember(member).forEach(artifact -> remove(artifact.artifactId(), member));
         versions.deleteAllOf(member);
         writers.deleteAllOf(member);
+        readers.deleteAllOf(member);
     }
 }

@@ -25,7 +25,7 @@ class ArtifactStore implements StoreIndexes {
     static final String ARTIFACTS = "artifacts";
 
     /** Keeps a query far below the 16 MiB that MongoDB allows. */
-    private static final int VALUES_PER_QUERY = 5_000;
+    static final int VALUES_PER_QUERY = 5_000;
 
     private final MongoOperations mongo;
     private final ApplicationEventPublisher events;

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -19,4 +20,9 @@ record ArtifactView(
         @Nullable TagView latest,
 
         @Schema(description = "The newest version, if the artifact has no tag 'latest'.") @Nullable
-        VersionView newest) {}
+        VersionView newest,
+
+        @Schema(description = "True if only its readers can see it; otherwise absent.")
+        @JsonProperty("private")
+        @Nullable
+        Boolean restricted) {}

@@ -8,12 +8,14 @@ public final class CurrentTag {
     private final PeerInfo owner;
     private final ArtifactDocument artifact;
     private final TagMove move;
+    private final Audience audience;
 
-    CurrentTag(PeerInfo owner, ArtifactDocument artifact, TagMove move) {
+    CurrentTag(PeerInfo owner, ArtifactDocument artifact, TagMove move, Audience audience) {
         this.id = TagId.of(owner.name(), artifact.name(), move.name());
         this.owner = owner;
         this.artifact = artifact;
         this.move = move;
+        this.audience = audience;
     }
 
     /** The id, with the owner's name as it was registered. */
@@ -39,5 +41,9 @@ public final class CurrentTag {
 
     public TagMove move() {
         return move;
+    }
+
+    public Audience audience() {
+        return audience;
     }
 }

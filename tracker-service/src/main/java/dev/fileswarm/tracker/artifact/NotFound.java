@@ -30,4 +30,8 @@ final class NotFound {
         return new ProblemException(
                 ErrorCode.TAG_NOT_FOUND, artifact.artifactId() + " has no tag '" + tag + "'." + hint);
     }
+
+    static ProblemException readers(ArtifactId id) {
+        return new ProblemException(ErrorCode.READERS_NOT_FOUND, id + " has no list of readers.");
+    }
 }

@@ -4,6 +4,8 @@ import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.ProblemException;
 import org.springframework.stereotype.Component;
 
 /** Stores new versions. */
@@ -15,6 +17,7 @@ class Publisher {
     private final WriteRules rules;
     private final ArtifactAudit audit;
     private final Limits limits;
+    private final ReadAccess access;
 
     /** @param created false if the request repeated an earlier one */
     record Result(VersionDocument version, boolean created) {}
@@ -25,13 +28,15 @@ class Publisher {
             ArtifactRemoval removal,
             WriteRules rules,
             ArtifactAudit audit,
-            Limits limits) {
+            Limits limits,
+            ReadAccess access) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.removal = removal;
         this.rules = rules;
         this.audit = audit;
         this.limits = limits;
+        this.access = access;
     }
 
     Result publish(Author author, ArtifactId id, PublishRequest request) {
@@ -44,6 +49,7 @@ class Publisher {
         ArtifactDocument artifact = withoutEarlierOwner(id, owner);
         boolean created = false;
         if (versions.find(id, version.number()).isEmpty()) {
+            access.audienceOf(id).list().ifPresent(list -> requirePrivate(id, version, list));
             rules.requireNext(artifact, version);
             limits.require(
                     Quota.ARTIFACTS_PER_PEER,
@@ -80,5 +86,14 @@ class Publisher {
                 || artifact.member().compareTo(Membership.of(owner).text()) >= 0) return artifact;
         removal.remove(id, artifact.member());
         return artifacts.get(id);
+    }
+
+    /** Holders would serve a version without the attribute to every member. */
+    private static void requirePrivate(ArtifactId id, VersionDocument version, ReadersDocument list) {
+        if (list.salt().equals(version.attributes().get(ReadersDocument.ATTRIBUTE))) return;
+        throw new ProblemException(
+                ErrorCode.NOT_ALLOWED,
+                id + " is private, and this version lacks the salt of its readers in the attribute '"
+                        + ReadersDocument.ATTRIBUTE + "'. Push again; upgrade an agent that is older than 0.3.0.");
     }
 }

@@ -1,13 +1,11 @@
 package dev.fileswarm.tracker.artifact;
 
-import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -80,12 +78,9 @@ public class TagLookup {
     }
 
     private List<CurrentTag> tagsOf(List<ArtifactDocument> found) {
-        Map<PeerName, PeerInfo> owners = peers.findAll(
-                found.stream().map(artifact -> PeerName.of(artifact.owner())).collect(Collectors.toSet()));
-        return found.stream()
-                .flatMap(artifact -> Stream.ofNullable(owners.get(PeerName.of(artifact.owner())))
-                        .filter(artifact::belongsTo)
-                        .flatMap(owner -> artifact.tags().stream().map(move -> new CurrentTag(owner, artifact, move))))
+        return queries.owned(found)
+                .flatMap(owned -> owned.artifact().tags().stream()
+                        .map(move -> new CurrentTag(owned.owner(), owned.artifact(), move, owned.audience())))
                 .toList();
     }
 }

@@ -24,20 +24,25 @@ class WritersController {
     private final Writers writers;
     private final WriteAccess access;
     private final Peers peers;
+    private final ReadAccess readAccess;
+    private final Readers readers;
 
-    WritersController(Writers writers, WriteAccess access, Peers peers) {
+    WritersController(Writers writers, WriteAccess access, Peers peers, ReadAccess readAccess, Readers readers) {
         this.writers = writers;
         this.access = access;
         this.peers = peers;
+        this.readAccess = readAccess;
+        this.readers = readers;
     }
 
     @Operation(operationId = "getWriters", summary = "Get the owner's signed list of an artifact's writers")
-    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.UNKNOWN_PEER, ErrorCode.WRITERS_NOT_FOUND})
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.UNKNOWN_PEER, ErrorCode.WRITERS_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping
-    WritersView get(@PathVariable PeerName owner, @PathVariable String name) {
+    WritersView get(@PathVariable PeerName owner, @PathVariable String name, Caller caller) {
         ArtifactId id = new ArtifactId(owner, name);
         PeerInfo registered = peers.known(owner);
         return writers.find(registered, id)
+                .filter(_ -> readAccess.mayRead(caller, readAccess.audienceOf(id)))
                 .map(list -> WritersView.of(registered, id, list))
                 .orElseThrow(() -> new ProblemException(ErrorCode.WRITERS_NOT_FOUND, id + " has no list of writers."));
     }
@@ -62,6 +67,8 @@ class WritersController {
             Caller caller) {
         ArtifactId id = new ArtifactId(owner, name);
         PeerInfo self = access.requireOwner(caller, id);
-        return WritersView.of(self, id, writers.replace(self, id, request));
+        WritersDocument list = writers.replace(self, id, request);
+        readers.startEpoch(id); // writers read, and one may have been removed
+        return WritersView.of(self, id, list);
     }
 }

@@ -26,6 +26,11 @@ final class Examples {
             "moveTag",
             "removeTag",
             "getWriters",
+            "getReaders",
+            "setReaders",
+            "addReader",
+            "removeReader",
+            "createGrant",
             "setWriters",
             "getRollout",
             "listRolloutSubscribers",
@@ -166,6 +171,7 @@ final class Examples {
                         "form",
                         "Template (replace the signature)",
                         Map.of("key", KEY, "signature", SIGNATURE_OF_NOBODY)));
+            case "setReaders" -> List.of(new Body("group", "One group", Map.of("readers", List.of("@gpu"))));
             case "setWriters" ->
                 List.of(new Body(
                         "form",

@@ -88,6 +88,7 @@ class EventController {
                     | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
                     | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
                     | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
+                    | `readers` | `{artifact}`: the readers of a private artifact that you read have changed; renew its grant |
                     | `resync` | `{reason}`: events were missed; reload the resources |
                     | `cursor` | `{}`: only advances the event id |
                     | `goodbye` | `{reason}`: `shutting-down`, `too-slow`, `replaced`, `narrowed` or `signed-out`; the stream ends |

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.shared.ContentId;
@@ -48,6 +49,9 @@ final class FeedCodec {
                                 assigned.only().stream().map(PeerName::text).toList());
             case FeedEvent.Progressed progressed ->
                 new Document(KIND, "progressed").append(TAG, progressed.tag().key());
+            case FeedEvent.Readers readers ->
+                document("readers", readers.artifact().owner())
+                        .append(OTHER, readers.artifact().name());
             case FeedEvent.Lost ignored -> new Document(KIND, "lost");
         };
     }
@@ -79,6 +83,7 @@ final class FeedCodec {
                                 .map(PeerName::of)
                                 .toList());
             case "progressed" -> new FeedEvent.Progressed(TagId.parse(event.getString(TAG)));
+            case "readers" -> new FeedEvent.Readers(new ArtifactId(name(event), event.getString(OTHER)));
             default -> new FeedEvent.Lost();
         };
     }

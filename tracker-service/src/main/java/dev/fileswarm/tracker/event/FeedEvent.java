@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.shared.PeerName;
@@ -60,6 +61,9 @@ sealed interface FeedEvent {
 
     /** A subscriber of the tag came, left or changed its state. */
     record Progressed(TagId tag) implements FeedEvent {}
+
+    /** Members have gained or lost access to the artifact. */
+    record Readers(ArtifactId artifact) implements FeedEvent {}
 
     record Introduction(PeerName to, PeerName from) implements FeedEvent {}
 

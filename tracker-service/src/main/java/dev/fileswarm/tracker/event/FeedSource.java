@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.ReadersChanged;
 import dev.fileswarm.tracker.content.OfferEvent;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.message.MessagesArrived;
@@ -59,5 +60,10 @@ class FeedSource {
     @EventListener
     void on(MessagesArrived arrived) {
         feed.tell(new FeedEvent.Mail(arrived.id(), arrived.receivers()));
+    }
+
+    @EventListener
+    void on(ReadersChanged event) {
+        feed.tell(new FeedEvent.Readers(event.artifact()));
     }
 }

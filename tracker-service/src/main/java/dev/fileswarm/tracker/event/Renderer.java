@@ -1,5 +1,8 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.Audience;
+import dev.fileswarm.tracker.artifact.ReadAccess;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.content.OfferLookup;
@@ -39,6 +42,7 @@ class Renderer {
     private final OfferLookup offers;
     private final RolloutLookup rollouts;
     private final ServerSentEvents events;
+    private final ReadAccess access;
 
     Renderer(
             Peers peers,
@@ -46,13 +50,15 @@ class Renderer {
             Introductions introductions,
             OfferLookup offers,
             RolloutLookup rollouts,
-            ServerSentEvents events) {
+            ServerSentEvents events,
+            ReadAccess access) {
         this.peers = peers;
         this.blocks = blocks;
         this.introductions = introductions;
         this.offers = offers;
         this.rollouts = rollouts;
         this.events = events;
+        this.access = access;
     }
 
     /**
@@ -87,6 +93,7 @@ class Renderer {
             case FeedEvent.SignedOut ignored -> Set.of();
             case FeedEvent.Assigned ignored -> Set.of();
             case FeedEvent.Progressed ignored -> Set.of();
+            case FeedEvent.Readers ignored -> Set.of();
             case FeedEvent.Lost ignored -> Set.of();
         };
     }
@@ -125,6 +132,7 @@ class Renderer {
                 case FeedEvent.Sight sight -> sight(sight, cursor);
                 case FeedEvent.SignedOut out -> rendering.signedOut(out.name(), out.session());
                 case FeedEvent.Assigned assigned -> assignment(assigned.tag(), Set.copyOf(assigned.only()), cursor);
+                case FeedEvent.Readers changed -> readers(changed.artifact(), cursor);
                 case FeedEvent.Progressed progressed -> rendering.toWatchers(progressed.tag());
                 case FeedEvent.Lost ignored ->
                     rendering.toAll(null, events.event("resync", cursor, new EventViews.Reason("lost")), Set.of());
@@ -203,6 +211,16 @@ class Renderer {
                             serialized.computeIfAbsent(view, data -> events.event("assignment", cursor, data))));
             rendering.toEach(Topic.ROLLOUTS, texts);
             rendering.toWatchers(tag);
+        }
+
+        private void readers(ArtifactId artifact, String cursor) {
+            Audience readers = access.audienceOf(artifact);
+            if (!readers.isPrivate()) return; // its owner has left since
+            String text = events.event("readers", cursor, Map.of("artifact", artifact.toString()));
+            Map<PeerName, String> texts = new HashMap<>();
+            access.readersAmong(audience.stream().map(EventStream::reader).toList(), readers)
+                    .forEach(reader -> texts.put(reader, text));
+            rendering.toEach(Topic.ROLLOUTS, texts);
         }
 
         private void sight(FeedEvent.Sight sight, String cursor) {

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Makes credentials: the cluster's signed word that a name has a key, which peers check without the tracker. */
 @Component
-class Credentials {
+public class Credentials {
     static final Duration LIFE = Duration.ofHours(24);
 
     private final Cluster cluster;
@@ -32,8 +32,18 @@ class Credentials {
                 name.text(),
                 Text.of(key),
                 Long.toString(expiresAt.getEpochSecond()));
+        return new Credential(signed(lines), expiresAt);
+    }
+
+    /** Signs that a key may read the private data of a scope, for as long as a credential lasts. */
+    public String grant(String scope, String key, long epoch) {
+        long expiry = clock.instant().plus(LIFE).getEpochSecond();
+        return signed(String.join("\n", "fileswarm-grant/1", scope, key, Long.toString(epoch), Long.toString(expiry)));
+    }
+
+    private String signed(String lines) {
         byte[] payload = lines.getBytes(StandardCharsets.UTF_8);
-        return new Credential(Text.of(payload) + "." + Text.of(cluster.sign(payload)), expiresAt);
+        return Text.of(payload) + "." + Text.of(cluster.sign(payload));
     }
 
     /** True once a credential that expires then has lived half its life. */

@@ -43,4 +43,7 @@ public record HeartbeatAnswer(
         List<PeerAddress> addresses,
 
         @Schema(description = "The version on the peer's record; empty if there is none. Sign in again to replace it.")
-        String agentVersion) {}
+        String agentVersion,
+
+        @Schema(description = "Changes with the readers of any artifact. Renew your grants when it does.")
+        long readersVersion) {}

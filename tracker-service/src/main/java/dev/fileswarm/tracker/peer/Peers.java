@@ -31,6 +31,7 @@ public class Peers {
     private final Credentials credentials;
     private final TableVersion table;
     private final BansVersion bans;
+    private final ReadersVersion readers;
     private final Tokens tokens;
     private final WaitingMessages waiting;
     private final Clock clock;
@@ -42,6 +43,7 @@ public class Peers {
             Credentials credentials,
             TableVersion table,
             BansVersion bans,
+            ReadersVersion readers,
             Tokens tokens,
             ObjectProvider<WaitingMessages> messages,
             Clock clock) {
@@ -51,6 +53,7 @@ public class Peers {
         this.credentials = credentials;
         this.table = table;
         this.bans = bans;
+        this.readers = readers;
         this.tokens = tokens;
         this.waiting = messages.getIfAvailable(() -> member -> 0);
         this.clock = clock;
@@ -210,7 +213,8 @@ public class Peers {
                 fresh == null ? null : fresh.text(),
                 fresh == null ? null : fresh.expiresAt(),
                 info.addresses(),
-                Objects.requireNonNullElse(peer.agentVersion(), ""));
+                Objects.requireNonNullElse(peer.agentVersion(), ""),
+                readers.current());
     }
 
     private Credentials.Credential freshCredential(PeerDocument peer) {

@@ -38,6 +38,7 @@ public enum ErrorCode {
     ARTIFACT_NOT_FOUND(HttpStatus.NOT_FOUND, "Artifact not found"),
     VERSION_NOT_FOUND(HttpStatus.NOT_FOUND, "Version not found"),
     TAG_NOT_FOUND(HttpStatus.NOT_FOUND, "Tag not found"),
+    READERS_NOT_FOUND(HttpStatus.NOT_FOUND, "The artifact has no list of readers"),
     WRITERS_NOT_FOUND(HttpStatus.NOT_FOUND, "The artifact has no list of writers"),
     NOT_FOUND(HttpStatus.NOT_FOUND, "Not found"),
     METHOD_NOT_ALLOWED(HttpStatus.METHOD_NOT_ALLOWED, "Method not allowed"),

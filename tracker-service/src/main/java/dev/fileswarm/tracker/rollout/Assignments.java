@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -92,8 +93,12 @@ class Assignments {
         Map<Membership, SubscriptionsDocument> sets =
                 subscriptions.ofMembers(requests.stream().map(Request::member).toList());
         List<CurrentTag> covered = subscribedTags.ofSets(sets.values());
+        BiPredicate<Membership, CurrentTag> readable = subscribedTags.readable(sets.keySet(), covered);
         List<Page<CurrentTag>> pages = requests.stream()
-                .map(request -> select(request, sets.get(request.member()), covered))
+                .map(request -> select(
+                        request,
+                        sets.get(request.member()),
+                        covered.stream().filter(tag -> readable.test(request.member(), tag))))
                 .toList();
         Map<TagId, Assignment> assigned = assign(
                 pages.stream().flatMap(page -> page.items().stream()).distinct().toList());
@@ -107,9 +112,9 @@ class Assignments {
     }
 
     private static Page<CurrentTag> select(
-            Request request, @Nullable SubscriptionsDocument set, List<CurrentTag> covered) {
-        List<CurrentTag> own = covered.stream()
-                .filter(tag -> set != null && tag.id().key().compareTo(request.after()) > 0 && set.covers(tag.id()))
+            Request request, @Nullable SubscriptionsDocument set, Stream<CurrentTag> covered) {
+        List<CurrentTag> own = covered.filter(
+                        tag -> set != null && tag.id().key().compareTo(request.after()) > 0 && set.covers(tag.id()))
                 .limit(request.limit() + 1L)
                 .toList();
         return Page.cut(

@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.tracker.artifact.ReadersChanged;
 import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
@@ -36,6 +38,7 @@ class PendingChanges {
     private final Backlog backlog;
     private final MoveHistory history;
     private final ApplicationEventPublisher events;
+    private final TagLookup tags;
 
     PendingChanges(
             SubscriptionStore store,
@@ -43,18 +46,25 @@ class PendingChanges {
             Reconciler reconciler,
             Backlog backlog,
             MoveHistory history,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            TagLookup tags) {
         this.store = store;
         this.subscribedTags = subscribedTags;
         this.reconciler = reconciler;
         this.backlog = backlog;
         this.history = history;
         this.events = events;
+        this.tags = tags;
     }
 
     @EventListener({PeerEvent.CameOnline.class, PeerEvent.WentOffline.class, PeerEvent.GroupsChanged.class})
     void peerChanged(PeerEvent event) {
         peers.add(event.name());
+    }
+
+    @EventListener
+    void on(ReadersChanged event) {
+        tags.ofArtifacts(List.of(event.artifact())).forEach(tag -> backlog.add(tag.id()));
     }
 
     /** Notes subscriptions that a peer has added or dropped. */

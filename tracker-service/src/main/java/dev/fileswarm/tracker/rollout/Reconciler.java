@@ -77,7 +77,7 @@ class Reconciler {
             RolloutDocument stored = store.find(id).orElse(null);
             CurrentTag tag = tags.find(id).orElse(null);
             if (tag == null) return Optional.empty();
-            List<Subscriber> all = subscribers.of(id);
+            List<Subscriber> all = subscribers.of(id, tag.audience());
             backlog.counted(id, all.size());
             RolloutDocument current = stored != null && stored.counter() == tag.counter()
                     ? stored

@@ -36,6 +36,21 @@ record Report(
                 null);
     }
 
+    /** A failure that the tracker has determined itself. */
+    static Report failed(RolloutDocument rollout, @Nullable Long liveVersion, String reason) {
+        return new Report(
+                rollout.counter(),
+                rollout.attempt(),
+                SubscriberState.FAILED,
+                liveVersion,
+                null,
+                null,
+                null,
+                null,
+                reason,
+                null);
+    }
+
     /** What the report means for a rollout. One about another move, or a failure in another attempt, counts as waiting. */
     Report in(RolloutDocument rollout) {
         boolean isOutdated =

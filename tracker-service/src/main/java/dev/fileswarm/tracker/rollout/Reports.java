@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -62,7 +63,7 @@ class Reports {
         this.clock = clock;
     }
 
-    /** Ignores reports about tags that do not exist, or that the member does not subscribe to. */
+    /** Ignores reports about tags that do not exist, or that the member does not subscribe to or may not read. */
     void accept(Membership member, Map<TagId, Report> reports) {
         limits.take(Rate.REPORTS_PER_PEER, member.name().key());
         batches.ask(new Request(member, reports));
@@ -73,7 +74,7 @@ class Reports {
                 .flatMap(request -> request.reports().keySet().stream())
                 .toList());
         Map<String, ReportDocument> accepted =
-                accepted(requests, existing.stream().map(CurrentTag::id).collect(Collectors.toSet()));
+                accepted(requests, existing.stream().collect(Collectors.toMap(CurrentTag::id, tag -> tag)));
         Map<String, Report> former = store.findAll(accepted.keySet()).stream()
                 .collect(Collectors.toMap(ReportDocument::id, ReportDocument::report));
 
@@ -97,16 +98,18 @@ class Reports {
     }
 
     /** The reports to keep, by id. Of a subscriber's two reports about one tag, the later wins. */
-    private Map<String, ReportDocument> accepted(List<Request> requests, Set<TagId> existing) {
+    private Map<String, ReportDocument> accepted(List<Request> requests, Map<TagId, CurrentTag> existing) {
         Map<Membership, SubscriptionsDocument> sets =
                 subscriptions.ofMembers(requests.stream().map(Request::member).toList());
+        BiPredicate<Membership, CurrentTag> readable = tags.readable(sets.keySet(), existing.values());
         Instant now = clock.instant();
         Map<String, ReportDocument> accepted = new HashMap<>();
         for (Request request : requests) {
             SubscriptionsDocument set = sets.get(request.member());
             if (set == null) continue;
             request.reports().forEach((tag, report) -> {
-                if (!existing.contains(tag) || !set.covers(tag)) return;
+                CurrentTag current = existing.get(tag);
+                if (current == null || !set.covers(tag) || !readable.test(request.member(), current)) return;
                 ReportDocument document = new ReportDocument(tag.key(), set.member(), report, now);
                 accepted.put(document.id(), document);
             });

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.ReadAccess;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.artifact.WriteAccess;
@@ -48,6 +49,7 @@ class RolloutController {
     private final Blocks blocks;
     private final Limits limits;
     private final AuditLog audit;
+    private final ReadAccess readAccess;
 
     RolloutController(
             RolloutQueries queries,
@@ -57,7 +59,8 @@ class RolloutController {
             WriteAccess access,
             Blocks blocks,
             Limits limits,
-            AuditLog audit) {
+            AuditLog audit,
+            ReadAccess readAccess) {
         this.queries = queries;
         this.reconciler = reconciler;
         this.history = history;
@@ -66,6 +69,7 @@ class RolloutController {
         this.blocks = blocks;
         this.limits = limits;
         this.audit = audit;
+        this.readAccess = readAccess;
     }
 
     @Operation(
@@ -89,24 +93,28 @@ class RolloutController {
             Caller caller) {
         if (name != null) ArtifactId.requireValidName(name);
         RolloutView.Status wanted = status == null ? null : RolloutView.Status.parse(status);
-        return queries.list(new RolloutQueries.Filter(owner, name, wanted), after, limit, blocks.sightOf(caller));
+        return queries.list(
+                new RolloutQueries.Filter(owner, name, wanted, readAccess.filterFor(caller)),
+                after,
+                limit,
+                blocks.sightOf(caller));
     }
 
     @Operation(
             operationId = "getRollout",
             summary = "Get a tag's rollout",
             description = "Every tag has one, even without subscribers.")
-    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}/{tag}")
     RolloutView get(@PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
-        return queries.get(TagId.of(owner, name, tag), blocks.sightOf(caller));
+        return queries.get(visible(TagId.of(owner, name, tag), caller), blocks.sightOf(caller));
     }
 
     @Operation(
             operationId = "listRolloutSubscribers",
             summary = "List a rollout's subscribers",
             description = "By name.")
-    @Fails({ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
+    @Fails({ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}/{tag}/subscribers")
     Page<SubscriberView> subscribers(
             @PathVariable PeerName owner,
@@ -122,7 +130,8 @@ class RolloutController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         SubscriberState wanted = state == null ? null : SubscriberState.parse(state);
-        return queries.subscribers(TagId.of(owner, name, tag), wanted, after, limit, blocks.sightOf(caller));
+        return queries.subscribers(
+                visible(TagId.of(owner, name, tag), caller), wanted, after, limit, blocks.sightOf(caller));
     }
 
     @Operation(
@@ -130,10 +139,11 @@ class RolloutController {
             summary = "List a tag's recent moves",
             description = "Newest first, in one page: the last " + HistoryDocument.RECENT_MOVES
                     + " moves, and some older good ones. A rollback goes to the newest earlier move that is good.")
-    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
+    @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}/{tag}/moves")
-    Page<MoveView> moves(@PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag) {
-        return new Page<>(history.list(TagId.of(owner, name, tag)), null);
+    Page<MoveView> moves(
+            @PathVariable PeerName owner, @PathVariable String name, @PathVariable String tag, Caller caller) {
+        return new Page<>(history.list(visible(TagId.of(owner, name, tag), caller)), null);
     }
 
     @Operation(
@@ -192,5 +202,10 @@ class RolloutController {
     private RolloutView view(Optional<Rollout> changed, TagId id, Caller caller) {
         return changed.flatMap(rollout -> queries.view(rollout, blocks.sightOf(caller)))
                 .orElseThrow(() -> tags.notFound(id));
+    }
+
+    private TagId visible(TagId id, Caller caller) {
+        readAccess.requireVisible(caller, id.artifact());
+        return id;
     }
 }

@@ -2,10 +2,12 @@ package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.CurrentTag;
+import dev.fileswarm.tracker.artifact.ReadAccess;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,18 +28,21 @@ public class RolloutLookup {
     private final SubscriptionStore subscriptions;
     private final TagLookup tags;
     private final Blocks blocks;
+    private final ReadAccess access;
 
     RolloutLookup(
             Assignments assignments,
             RolloutQueries queries,
             SubscriptionStore subscriptions,
             TagLookup tags,
-            Blocks blocks) {
+            Blocks blocks,
+            ReadAccess access) {
         this.assignments = assignments;
         this.queries = queries;
         this.subscriptions = subscriptions;
         this.tags = tags;
         this.blocks = blocks;
+        this.access = access;
     }
 
     /** The current assignment of each reader that subscribes to the tag. Empty if the tag does not exist. */
@@ -47,14 +52,16 @@ public class RolloutLookup {
         Map<PeerName, AssignmentView> views = new HashMap<>();
         assignments
                 .find(tag)
-                .ifPresent(assignment -> blocks.sightsOf(subscribers)
+                .ifPresent(assignment -> blocks.sightsOf(access.readersAmong(
+                                subscribers, assignment.tag().audience()))
                         .forEach((reader, sight) -> views.put(reader, assignments.view(assignment, reader, sight))));
         return views;
     }
 
     /** The current rollout as a reader sees it. Empty if the tag does not exist. */
     public Optional<RolloutView> rollout(TagId tag, PeerName reader) {
-        return queries.find(tag, blocks.sightOf(reader));
+        return queries.find(tag, blocks.sightOf(reader))
+                .filter(_ -> access.filterFor(Caller.of(reader)).test(access.audienceOf(tag.artifact())));
     }
 
     /** The tags that these artifacts have now. */

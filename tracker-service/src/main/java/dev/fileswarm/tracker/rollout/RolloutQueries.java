@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -53,7 +55,11 @@ class RolloutQueries {
     private final SubscriptionStore subscriptions;
 
     /** Selects rollouts. With neither an owner nor a name, only those that have subscribers match. */
-    record Filter(@Nullable PeerName owner, @Nullable String name, RolloutView.@Nullable Status status) {}
+    record Filter(
+            @Nullable PeerName owner,
+            @Nullable String name,
+            RolloutView.@Nullable Status status,
+            Predicate<Audience> isVisible) {}
 
     RolloutQueries(
             RolloutStore store,
@@ -84,6 +90,7 @@ class RolloutQueries {
     Page<RolloutView> list(Filter filter, @Nullable String after, int limit, Sight sight) {
         String previous = Objects.requireNonNullElse(Cursor.ROLLOUTS.key(after), "");
         List<TagId> remaining = candidates(filter).stream()
+                .filter(tag -> filter.isVisible().test(tag.audience()))
                 .map(CurrentTag::id)
                 .filter(id -> id.key().compareTo(previous) > 0)
                 .sorted(Comparator.comparing(TagId::key))

@@ -4,12 +4,18 @@ import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
+import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -21,9 +27,11 @@ class SubscribedTags {
             Comparator.comparing(tag -> tag.id().key());
 
     private final TagLookup tags;
+    private final Peers peers;
 
-    SubscribedTags(TagLookup tags) {
+    SubscribedTags(TagLookup tags, Peers peers) {
         this.tags = tags;
+        this.peers = peers;
     }
 
     /** Each covered tag once, by {@link TagId#key}. */
@@ -57,5 +65,17 @@ class SubscribedTags {
         return tags.ofArtifacts(wanted.stream().map(TagId::artifact).toList()).stream()
                 .filter(tag -> wanted.contains(tag.id()))
                 .toList();
+    }
+
+    /** Tells which of the tags each of the members may follow. The members are read only if a tag is private. */
+    BiPredicate<Membership, CurrentTag> readable(Collection<Membership> members, Collection<CurrentTag> candidates) {
+        Map<PeerName, PeerInfo> known =
+                candidates.stream().anyMatch(tag -> tag.audience().isPrivate())
+                        ? peers.findAll(members.stream().map(Membership::name).toList())
+                        : Map.of();
+        return (member, tag) -> !tag.audience().isPrivate()
+                || Optional.ofNullable(known.get(member.name()))
+                        .filter(tag.audience()::admits)
+                        .isPresent();
     }
 }

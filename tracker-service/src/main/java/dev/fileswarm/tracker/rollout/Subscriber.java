@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Sight;
@@ -10,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stored its last report about the tag; null if it has sent none
  * @param excused whether it may only be offline because the tracker was
+ * @param needsUpgrade whether its agent is too old for the artifact, and so gets no assignment
  */
-record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excused) {
+record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excused, boolean needsUpgrade) {
     /** The name in lower case. */
     String key() {
         return peer.name().key();
@@ -19,6 +21,9 @@ record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excuse
 
     /** A retry makes an online subscriber check its files, so it counts as live only once it has said so again. */
     Report reportIn(RolloutDocument rollout) {
+        if (needsUpgrade && peer.online())
+            return Report.failed(
+                    rollout, stored == null ? null : stored.report().liveVersion(), Audience.NEEDS_UPGRADE);
         if (stored == null) return Report.waiting(rollout, null);
         Report report = stored.report().in(rollout);
         boolean isUnconfirmed =
@@ -56,6 +61,9 @@ record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excuse
         if (!sight.isHidden(peer)) return this;
         PeerInfo seen = sight.see(peer);
         return new Subscriber(
-                seen, stored == null || stored.updatedAt().isAfter(seen.lastSeenAt()) ? null : stored, excused);
+                seen,
+                stored == null || stored.updatedAt().isAfter(seen.lastSeenAt()) ? null : stored,
+                excused,
+                needsUpgrade);
     }
 }

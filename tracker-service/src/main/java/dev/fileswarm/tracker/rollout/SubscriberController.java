@@ -78,7 +78,7 @@ class SubscriberController {
             Caller caller) {
         if (name != null) ArtifactId.requireValidName(name);
         return subscriptions.list(
-                new Subscriptions.Filter(peer, owner, name, group), after, limit, blocks.sightOf(caller));
+                new Subscriptions.Filter(peer, owner, name, group), after, limit, caller, blocks.sightOf(caller));
     }
 
     @Operation(

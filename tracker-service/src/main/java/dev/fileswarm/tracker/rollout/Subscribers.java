@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.OutageGrace;
@@ -31,19 +32,20 @@ class Subscribers {
         this.clock = clock;
     }
 
-    /** The tag's subscribers, by name. */
-    List<Subscriber> of(TagId tag) {
+    /** The tag's subscribers, by name. A subscription to a private artifact counts only for a reader. */
+    List<Subscriber> of(TagId tag, Audience audience) {
         Set<String> members = Set.copyOf(subscriptions.membersCovering(tag));
         if (members.isEmpty()) return List.of();
         Map<String, ReportDocument> reported =
                 reports.about(tag).stream().collect(Collectors.toMap(ReportDocument::member, Function.identity()));
         Instant now = clock.instant();
         return peers.recallAll(members.stream().map(Membership::nameIn).toList()).values().stream()
-                .filter(peer -> members.contains(Membership.of(peer).text()))
+                .filter(peer -> members.contains(Membership.of(peer).text()) && audience.includes(peer))
                 .map(peer -> new Subscriber(
                         peer,
                         reported.get(Membership.of(peer).text()),
-                        !peer.online() && grace.excuses(peer.lastSeenAt(), now)))
+                        !peer.online() && grace.excuses(peer.lastSeenAt(), now),
+                        audience.needsUpgradeOf(peer)))
                 .sorted(Comparator.comparing(Subscriber::key))
                 .toList();
     }

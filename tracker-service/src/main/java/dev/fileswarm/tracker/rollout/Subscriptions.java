@@ -1,5 +1,8 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.artifact.Audience;
+import dev.fileswarm.tracker.artifact.ReadAccess;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
@@ -8,13 +11,17 @@ import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -28,6 +35,7 @@ class Subscriptions {
     private final MoveHistory history;
     private final Peers peers;
     private final Limits limits;
+    private final ReadAccess access;
 
     /**
      * Selects subscriptions. A field that is null matches everything.
@@ -56,13 +64,15 @@ class Subscriptions {
             PendingChanges pending,
             MoveHistory history,
             Peers peers,
-            Limits limits) {
+            Limits limits,
+            ReadAccess access) {
         this.store = store;
         this.reports = reports;
         this.pending = pending;
         this.history = history;
         this.peers = peers;
         this.limits = limits;
+        this.access = access;
     }
 
     void replace(Membership member, List<Subscription> wanted) {
@@ -77,7 +87,7 @@ class Subscriptions {
     }
 
     /** By peer, then by {@link Subscription#key}. */
-    Page<SubscriptionView> list(Filter filter, @Nullable String after, int limit, Sight sight) {
+    Page<SubscriptionView> list(Filter filter, @Nullable String after, int limit, Caller caller, Sight sight) {
         String previous = Objects.requireNonNullElse(Cursor.SUBSCRIPTIONS.key(after), "");
         // The first set may have been listed completely, and one more item shows that a page follows.
         int count = limit + 2;
@@ -86,6 +96,7 @@ class Subscriptions {
                 : store.ofPeers(List.of(filter.peer()));
         Map<PeerName, PeerInfo> known =
                 peers.recallAll(sets.stream().map(SubscriptionsDocument::peer).toList());
+        Predicate<Listed> isVisible = visibleTo(caller, sets);
         List<Listed> listed = sets.stream()
                 .flatMap(set -> Stream.ofNullable(known.get(set.peer()))
                         .filter(peer -> Membership.of(peer).text().equals(set.member()))
@@ -93,6 +104,7 @@ class Subscriptions {
                         .flatMap(peer -> set.subscriptions().stream().map(one -> new Listed(sight.see(peer), one))))
                 .filter(one ->
                         filter.matches(one.subscription()) && one.position().compareTo(previous) > 0)
+                .filter(isVisible)
                 .limit(limit + 1L)
                 .toList();
         Page<Listed> page = Page.cut(listed, limit, one -> Cursor.SUBSCRIPTIONS.behind(one.position()));
@@ -100,6 +112,24 @@ class Subscriptions {
                 ? Cursor.SUBSCRIPTIONS.behind(sets.getLast().id() + " ~")
                 : page.next();
         return new Page<>(page.items(), next).map(one -> SubscriptionView.of(one.peer(), one.subscription()));
+    }
+
+    /** Another member's subscription would reveal the name of a private artifact. */
+    private Predicate<Listed> visibleTo(Caller caller, List<SubscriptionsDocument> sets) {
+        Function<ArtifactId, Audience> audiences = access.audiencesOf(sets.stream()
+                .flatMap(set -> set.subscriptions().stream())
+                .distinct()
+                .flatMap(Subscriptions::artifactOf)
+                .toList());
+        Predicate<Audience> mayRead = access.filterFor(caller);
+        return one -> caller.is(one.peer().name())
+                || artifactOf(one.subscription()).map(audiences).allMatch(mayRead);
+    }
+
+    private static Stream<ArtifactId> artifactOf(Subscription subscription) {
+        return Optional.ofNullable(subscription.name())
+                .map(name -> new ArtifactId(subscription.owner(), name))
+                .stream();
     }
 
     private record Listed(PeerInfo peer, Subscription subscription) {

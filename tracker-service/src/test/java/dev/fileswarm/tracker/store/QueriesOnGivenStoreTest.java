@@ -35,6 +35,7 @@ class QueriesOnGivenStoreTest extends QueriesTest {
             "find artifacts: filter {}",
             "find versions: filter {}",
             "find writers: filter {}",
+            "find readers: filter {}",
             "find subscriptions: filter {}",
             "find subscriberReports: filter {}",
             "find rollouts: filter {}",

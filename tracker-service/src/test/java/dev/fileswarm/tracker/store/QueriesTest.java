@@ -159,6 +159,10 @@ class QueriesTest {
                     .send("PUT", writers, TestWriters.request(peer, peer, "site", 1, List.of()))
                     .is(200);
             peer.api().get(writers).is(200);
+            for (String group : List.of("@gpu", "@lab"))
+                peer.api()
+                        .put(TestVersion.path(peer.name(), "private") + "/readers/" + group)
+                        .is(200);
         }
         TestRollout.start(subscribers.getLast(), "site", 1, Map.of());
         TestRollout rollout = TestRollout.start(owner, "site", 1, Map.of("together", "true"));

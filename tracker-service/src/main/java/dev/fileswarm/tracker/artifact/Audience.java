@@ -1,0 +1,51 @@
+package dev.fileswarm.tracker.artifact;
+
+import dev.fileswarm.tracker.peer.PeerInfo;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The members that may read one artifact, as the store had it at one moment. */
+public final class Audience {
+    public static final String NEEDS_UPGRADE =
+            "private artifacts need Fileswarm 0.3.0 or later; upgrade this machine's agent";
+
+    static final Audience PUBLIC = new Audience(null, List.of());
+
+    private final @Nullable ReadersDocument list;
+    private final List<Writer> writers;
+
+    Audience(@Nullable ReadersDocument list, List<Writer> writers) {
+        this.list = list;
+        this.writers = writers;
+    }
+
+    public boolean isPrivate() {
+        return list != null;
+    }
+
+    /** Whether the artifact is public, or the member is its owner, a listed writer or a reader. */
+    public boolean includes(PeerInfo member) {
+        return list == null
+                || list.belongsTo(member)
+                || (member.hasKey() && list.readers().stream().anyMatch(reader -> reader.admits(member)))
+                || writers.stream().anyMatch(writer -> writer.admits(member));
+    }
+
+    /** An agent that reports no version predates private artifacts. Its gateway would show them to every client. */
+    public boolean needsUpgradeOf(PeerInfo member) {
+        return isPrivate() && member.agentVersion() == null;
+    }
+
+    public boolean admits(PeerInfo member) {
+        return includes(member) && !needsUpgradeOf(member);
+    }
+
+    boolean admitsWriterKey(String key) {
+        return writers.stream().anyMatch(writer -> writer.admitsKey(key));
+    }
+
+    Optional<ReadersDocument> list() {
+        return Optional.ofNullable(list);
+    }
+}

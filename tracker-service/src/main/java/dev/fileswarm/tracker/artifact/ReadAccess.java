@@ -1,0 +1,106 @@
+package dev.fileswarm.tracker.artifact;
+
+import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.problem.ErrorCode;
+import dev.fileswarm.tracker.problem.ProblemException;
+import dev.fileswarm.tracker.shared.Caller;
+import dev.fileswarm.tracker.shared.PeerName;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.springframework.data.util.Lazy;
+import org.springframework.stereotype.Service;
+
+/**
+ * Decides who may see an artifact. To any other caller, a private artifact is answered exactly like a missing one. Nothing is cached,
+ * so that a change applies at once on every tracker.
+ */
+@Service
+public class ReadAccess {
+    private final ReadersStore store;
+    private final Writers writers;
+    private final WriterKeys writerKeys;
+    private final Peers peers;
+
+    ReadAccess(ReadersStore store, Writers writers, WriterKeys writerKeys, Peers peers) {
+        this.store = store;
+        this.writers = writers;
+        this.writerKeys = writerKeys;
+        this.peers = peers;
+    }
+
+    public Audience audienceOf(ArtifactId id) {
+        return audiencesOf(List.of(id)).apply(id);
+    }
+
+    /** Reads the audiences of several artifacts. If all are public, that takes one query. */
+    public Function<ArtifactId, Audience> audiencesOf(Collection<ArtifactId> ids) {
+        List<ReadersDocument> lists = store.findAll(ids);
+        Map<PeerName, PeerInfo> owners = peers.findAll(
+                lists.stream().map(list -> list.artifactId().owner()).distinct().toList());
+        Map<ArtifactId, Audience> audiences = new HashMap<>();
+        for (ReadersDocument list : lists) {
+            ArtifactId id = list.artifactId();
+            PeerInfo owner = owners.get(id.owner());
+            if (owner == null) audiences.put(id, new Audience(list, List.of()));
+            else if (list.belongsTo(owner))
+                audiences.put(
+                        id,
+                        new Audience(
+                                list,
+                                writers.find(owner, id)
+                                        .map(WritersDocument::writers)
+                                        .orElse(List.of())));
+        }
+        return id -> audiences.getOrDefault(id, Audience.PUBLIC);
+    }
+
+    /** Filters the items of one list. The caller is looked up once, at the first private artifact. */
+    public Predicate<Audience> filterFor(Caller caller) {
+        Lazy<Optional<PeerInfo>> member = Lazy.of(() -> caller.peer().flatMap(peers::find));
+        return audience -> !audience.isPrivate()
+                || caller.operator()
+                || member.get()
+                        .filter(self -> isEntitled(self, audience) && !audience.needsUpgradeOf(self))
+                        .isPresent();
+    }
+
+    /** For a request that names the artifact. Fails for a reader whose agent is too old, so that it learns why. */
+    boolean mayRead(Caller caller, Audience audience) {
+        if (!audience.isPrivate() || caller.operator()) return true;
+        Optional<PeerInfo> reader = caller.peer().flatMap(peers::find).filter(self -> isEntitled(self, audience));
+        if (reader.filter(audience::needsUpgradeOf).isPresent()) {
+            throw new ProblemException(
+                    ErrorCode.NOT_ALLOWED, "Your sign-in reported no agentVersion: " + Audience.NEEDS_UPGRADE + ".");
+        }
+        return reader.isPresent();
+    }
+
+    /** Fails with {@code artifact-not-found} if the artifact is hidden from the caller. */
+    public Audience requireVisible(Caller caller, ArtifactId id) {
+        Audience audience = audienceOf(id);
+        if (!mayRead(caller, audience)) throw NotFound.artifact(id);
+        return audience;
+    }
+
+    /** Those of the members that the audience admits. */
+    public Set<PeerName> readersAmong(Collection<PeerName> members, Audience audience) {
+        if (!audience.isPrivate()) return Set.copyOf(members);
+        return peers.findAll(members).values().stream()
+                .filter(audience::admits)
+                .map(PeerInfo::name)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isEntitled(PeerInfo member, Audience audience) {
+        return audience.includes(member)
+                || writerKeys.provedBy(member).filter(audience::admitsWriterKey).isPresent();
+    }
+}

@@ -1,0 +1,4 @@
+package dev.fileswarm.tracker.artifact;
+
+/** Members have gained or lost access to a private artifact. Published in the writing thread, after the write. */
+public record ReadersChanged(ArtifactId artifact) {}

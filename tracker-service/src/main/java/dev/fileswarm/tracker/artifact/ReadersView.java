@@ -1,0 +1,54 @@
+package dev.fileswarm.tracker.artifact;
+
+import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.shared.PeerName;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+@Schema(name = "Readers", description = "Who may read a private artifact, besides its owner and writers.")
+record ReadersView(
+        @Schema(requiredMode = REQUIRED, example = "ann") String owner,
+        @Schema(requiredMode = REQUIRED, example = "model") String name,
+        @Schema(requiredMode = REQUIRED) List<Entry> readers,
+
+        @Schema(requiredMode = REQUIRED, description = "Every new version must carry this in its attribute `private`.")
+        String salt,
+
+        @Schema(requiredMode = REQUIRED, description = "Increases when a member loses access.")
+        long epoch) {
+
+    @Schema(name = "Reader")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Entry(
+            @Schema(requiredMode = REQUIRED, description = "A member, or a group after `@`.", example = "@gpu")
+            String name,
+
+            @Schema(description = "The member's key when it was added.") @Nullable
+            String key,
+
+            @Schema(
+                    requiredMode = REQUIRED,
+                    description = "Whether the name no longer has that key, and so has no access.")
+            boolean stale) {}
+
+    static ReadersView of(ArtifactId id, ReadersDocument list, Peers peers) {
+        Collection<PeerInfo> named = peers.findAll(list.readers().stream()
+                        .filter(reader -> !reader.isGroup())
+                        .map(reader -> PeerName.of(reader.name()))
+                        .toList())
+                .values();
+        List<Entry> entries = list.readers().stream()
+                .map(reader -> new Entry(
+                        reader.name(),
+                        reader.key(),
+                        !reader.isGroup() && named.stream().noneMatch(reader::admits)))
+                .toList();
+        return new ReadersView(id.owner().text(), id.name(), entries, list.salt(), list.epoch());
+    }
+}
