@@ -56,6 +56,8 @@ public final class Artifacts {
     private final Publisher publisher;
     private final Remover remover;
     private final Resolver resolver;
+    private final Grants grants;
+    private final Readers readers;
 
     /** @param trackerId the cluster's id, which every signature covers */
     public Artifacts(
@@ -65,6 +67,7 @@ public final class Artifacts {
             Signer signer,
             KnownPeers knownPeers,
             Catalogue catalogue,
+            Grants grants,
             Clock clock) {
         Signatures signatures = new Signatures(trackerId);
         this.history = new VersionHistory(catalogue);
@@ -82,6 +85,16 @@ public final class Artifacts {
         this.goodVersions = new GoodVersions(tracker, verifiers);
         this.publisher = new Publisher(client, phases, goodVersions, signatures, verifiers, history, clock);
         this.resolver = new Resolver(client, phases, verifiers, keys, history);
+        this.grants = grants;
+        this.readers = new Readers(tracker, self, grants);
+    }
+
+    public Readers readers() {
+        return readers;
+    }
+
+    public Grants grants() {
+        return grants;
     }
 
     /** Fails unless this peer may push to the target with its strategy. Lets a push fail before it reads a large folder. */
@@ -231,7 +244,9 @@ public final class Artifacts {
      */
     public ResolvedVersion resolve(Reference reference) throws AgentException, IOException {
         try {
-            return resolver.resolve(reference);
+            ResolvedVersion resolved = resolver.resolve(reference);
+            obtainGrant(resolved.version());
+            return resolved;
         } catch (TrackerException e) {
             if (!e.isPassing()) throw explain(e, reference);
             return resolver.cached(reference).orElseThrow(() -> explain(e, reference));
@@ -261,7 +276,9 @@ public final class Artifacts {
     public ArtifactVersion accept(Reference asked, SignedTag move) throws AgentException, IOException {
         return explaining(asked, () -> {
             resolver.accept(asked, move);
-            return ArtifactVersion.of(move.version());
+            ArtifactVersion version = ArtifactVersion.of(move.version());
+            obtainGrant(version);
+            return version;
         });
     }
 
@@ -314,6 +331,10 @@ public final class Artifacts {
 
     private WriteAccess access(Reference artifact) throws AgentException, IOException {
         return rights.require(ownerOf(artifact), artifact.name());
+    }
+
+    private void obtainGrant(ArtifactVersion version) throws TrackerException {
+        grants.obtain(version.artifact(), version.scope());
     }
 
     private PeerName ownerOf(Reference reference) {

@@ -43,6 +43,6 @@ final class Remover {
 
     private void recordRemoval(ArtifactName name, Reference.Selector selector) {
         history.find(self, key, name, selector)
-                .ifPresent(known -> history.recordRemoval(self, key, name, selector, known));
+                .ifPresent(known -> history.recordRemoval(self, key, name, selector, known, /* mayBeHidden= */ false));
     }
 }

@@ -135,9 +135,8 @@ final class Resolver {
             Reference expected = new Reference(owner, reference.name(), new Reference.Tag(tag.name()));
             try {
                 verifier.verify(expected, tag);
-                if (known(owner, reference.name(), expected.selector())
-                        .filter(known -> known.supersedes(tag.counter()))
-                        .isEmpty()) {
+                Optional<VersionHistory.Entry> known = known(owner, reference.name(), expected.selector());
+                if (known.isEmpty() || !isOutdated(tag, known.get())) {
                     tags.add(tag);
                 }
             } catch (AgentException e) {
@@ -181,10 +180,18 @@ final class Resolver {
             throws AgentException, IOException {
         if (!asked.selector().equals(new Reference.Tag(move.name()))) throw Verifier.wrongAnswer(asked.toString());
         verifiers.get().verify(asked, move);
-        if (known.isPresent() && (known.get().supersedes(move.counter()) || isReusedCounter(move, known.get()))) {
+        if (known.isPresent() && (isOutdated(move, known.get()) || isReusedCounter(move, known.get()))) {
             throw replayed(asked, move, known.get());
         }
         history.record(move);
+    }
+
+    /** A private artifact that seemed removed comes back with the same move when this machine becomes a reader. */
+    private boolean isOutdated(SignedTag move, VersionHistory.Entry known) throws TrackerException {
+        if (known.hidden() && known.counter() == move.counter())
+            return tracker.readers(move.version().owner(), move.version().name())
+                    .isEmpty();
+        return known.supersedes(move.counter());
     }
 
     /** A removed writer may still sign up to its last counter, and must not redirect the move that has that counter. */
@@ -217,7 +224,9 @@ final class Resolver {
             Optional<VersionHistory.Entry> known)
             throws IOException {
         if (known.isEmpty() || !GONE.contains(problem.code())) return;
-        keys.pinned(owner).ifPresent(key -> history.recordRemoval(owner, key, name, selector, known.get()));
+        keys.pinned(owner)
+                .ifPresent(key -> history.recordRemoval(
+                        owner, key, name, selector, known.get(), problem.is(ProblemCode.ARTIFACT_NOT_FOUND)));
     }
 
     private Optional<VersionHistory.Entry> known(PeerName owner, ArtifactName name, Reference.Selector selector)

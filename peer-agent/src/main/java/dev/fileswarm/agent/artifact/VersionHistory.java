@@ -43,6 +43,7 @@ final class VersionHistory {
      *
      * @param counter the tag's counter; 0 in the entry of a version number
      * @param removed whether the version or tag has since been seen to be gone
+     * @param hidden whether the whole artifact was missing, as it is for a machine that is not among its readers
      * @param halted whether the move's rollout was halted when it was last resolved
      * @param previous the version to use while it is halted; null for none
      */
@@ -50,6 +51,7 @@ final class VersionHistory {
             ArtifactVersion version,
             long counter,
             boolean removed,
+            boolean hidden,
             boolean halted,
             @Nullable Long previous) {
         /** Whether a tag move with this counter is outdated by what this entry records. */
@@ -57,8 +59,8 @@ final class VersionHistory {
             return otherCounter < counter || (removed && otherCounter == counter);
         }
 
-        private String toRemovedJson() {
-            return JSON.writeValueAsString(new Entry(version, counter, true, halted, previous));
+        private String toJson(boolean isRemoved, boolean isHidden) {
+            return JSON.writeValueAsString(new Entry(version, counter, isRemoved, isHidden, halted, previous));
         }
     }
 
@@ -96,7 +98,10 @@ final class VersionHistory {
     synchronized void record(SignedTag tag) {
         record(tag.version());
         String path = path(tag.version(), new Reference.Tag(tag.name()));
-        if (read(path).filter(known -> known.counter() >= tag.counter()).isEmpty()) {
+        if (read(path)
+                .filter(known ->
+                        known.counter() > tag.counter() || (known.counter() == tag.counter() && !known.hidden()))
+                .isEmpty()) {
             write(path, entry(tag.version(), tag.counter()));
         }
     }
@@ -107,22 +112,29 @@ final class VersionHistory {
         Long previous = move.previous().map(Reference.Version::number).orElse(null);
         read(path)
                 .filter(known -> known.counter() == move.counter() && known.halted() != halted)
-                .map(known -> new Entry(known.version(), known.counter(), known.removed(), halted, previous))
+                .map(known ->
+                        new Entry(known.version(), known.counter(), known.removed(), known.hidden(), halted, previous))
                 .ifPresent(changed -> write(path, JSON.writeValueAsString(changed)));
     }
 
     /** Records that a version or tag is gone, unless a move after {@code lastSeen} has been recorded meanwhile. */
     synchronized void recordRemoval(
-            PeerName owner, PeerKey key, ArtifactName name, Reference.Selector selector, Entry lastSeen) {
+            PeerName owner,
+            PeerKey key,
+            ArtifactName name,
+            Reference.Selector selector,
+            Entry lastSeen,
+            boolean mayBeHidden) {
         String path = path(owner, key, name, selector);
-        if (!lastSeen.removed() && read(path).equals(Optional.of(lastSeen))) write(path, lastSeen.toRemovedJson());
+        if (!lastSeen.removed() && read(path).equals(Optional.of(lastSeen)))
+            write(path, lastSeen.toJson(/* isRemoved= */ true, mayBeHidden));
     }
 
     /** Records that an artifact is gone with all its versions and tags. */
     synchronized void recordRemoval(PeerName owner, PeerKey key, ArtifactName name) {
         saveUnsaved();
         Map<String, String> entries = new HashMap<>(catalogue.values(prefix(owner, key, name)));
-        entries.replaceAll((_, json) -> parse(json).toRemovedJson());
+        entries.replaceAll((_, json) -> parse(json).toJson(/* isRemoved= */ true, /* isHidden= */ false));
         catalogue.change(entries, List.of());
     }
 
@@ -175,7 +187,7 @@ final class VersionHistory {
 
     private static String entry(SignedVersion version, long counter) {
         return JSON.writeValueAsString(
-                new Entry(ArtifactVersion.of(version).withoutCopyCount(), counter, false, false, null));
+                new Entry(ArtifactVersion.of(version).withoutCopyCount(), counter, false, false, false, null));
     }
 
     private static String path(SignedVersion version, Reference.Selector selector) {

@@ -54,6 +54,7 @@ import dev.fileswarm.agent.cli.command.service.ServiceCommand;
 import dev.fileswarm.agent.cli.command.share.IdCommand;
 import dev.fileswarm.agent.cli.command.share.OfferCommand;
 import dev.fileswarm.agent.cli.command.share.PushCommand;
+import dev.fileswarm.agent.cli.command.share.ReadersCommand;
 import dev.fileswarm.agent.cli.command.share.RmCommand;
 import dev.fileswarm.agent.cli.command.share.SharesCommand;
 import dev.fileswarm.agent.cli.command.share.TagCommand;
@@ -143,7 +144,8 @@ final class Commands {
             WhoCommand.class,
             WhyCommand.class,
             WithdrawCommand.class,
-            WritersCommand.class));
+            WritersCommand.class,
+            ReadersCommand.class));
 
     private final Map<String, Class<? extends Command>> byName = new TreeMap<>();
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.artifact.Grants;
 import dev.fileswarm.agent.artifact.WriterKey;
 import dev.fileswarm.agent.download.job.JobManager;
 import dev.fileswarm.agent.download.targets.Meetings;
@@ -36,6 +37,7 @@ import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.RolloutsService;
 import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.service.SubscriptionsService;
@@ -107,6 +109,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final JobManager jobs;
     private final People people;
     private final BanList bans;
+    private final Grants grants;
     private final Monitor monitor;
     private final ExtraAddresses extraAddresses;
     private final DuplicateIdentity duplicate;
@@ -127,6 +130,7 @@ public final class Agent implements AgentService, AutoCloseable {
             ChatPins pins = new ChatPins(knownPeers, trackerId, told);
             this.people = opened.add(new People(settings.name(), settings.home(), tracker, catalogue, pins, told));
             this.bans = new BanList(catalogue, tracker);
+            this.grants = opened.add(new Grants(tracker.artifacts(), cluster.key(), catalogue));
             ContentNames names = new ContentNames(this::sharedAs);
             Sharing sharing = new Sharing(told, names);
             this.library = new Library(sharing);
@@ -140,13 +144,14 @@ public final class Agent implements AgentService, AutoCloseable {
             this.pool = opened.add(pool(cluster, identity, told, transport, timers));
             opened.add(people.start(pool, timers));
             bans.onChange(pool::blocksChanged);
+            grants.onChange(pool::grantChanged);
             this.duplicate = new DuplicateIdentity(settings.name(), identity.key(), transport, Clock.system());
             this.listener = opened.add(listen(transport));
             this.extraAddresses = new ExtraAddresses(
                     settings.name(), tracker, () -> ExtraAddresses.candidates(settings), Clock.system());
             HostClaim claim = new HostClaim(settings, tracker);
             PresenceListener heard =
-                    new PresenceListeners(duplicate, standing, people.heartbeats(), claim, extraAddresses);
+                    new PresenceListeners(duplicate, standing, grants, people.heartbeats(), claim, extraAddresses);
             this.presence =
                     opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
             people.watch(presence);
@@ -166,6 +171,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     new OwnSigner(identity),
                     knownPeers,
                     catalogue,
+                    grants,
                     Clock.system());
             this.services = DownloadServices.open(
                     settings,
@@ -352,6 +358,11 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     @Override
+    public ReadersService readers() {
+        return services.trees().artifacts().readers();
+    }
+
+    @Override
     public SubscriptionsService subscriptions() {
         return services.subscriptions();
     }
@@ -428,9 +439,14 @@ public final class Agent implements AgentService, AutoCloseable {
             KnownCluster cluster, PeerIdentity identity, AgentLog told, TcpTransport transport, Timers timers) {
         return new PeerPool(
                 new Membership(
-                        cluster.trackerId(), settings.name(), identity.key(), cluster.key(), standing::credential),
+                        cluster.trackerId(),
+                        settings.name(),
+                        identity.key(),
+                        cluster.key(),
+                        standing::credential,
+                        grants),
                 name -> people.blockList().isBlocked(name) || bans.isBanned(name),
-                content -> library.find(content).orElse(null),
+                (content, scope) -> library.find(content, scope).orElse(null),
                 transport,
                 lanes,
                 new PoolListeners(told, people.links(), meetings),

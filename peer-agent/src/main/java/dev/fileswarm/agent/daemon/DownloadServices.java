@@ -19,6 +19,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.subscription.Subscriptions;
 import dev.fileswarm.agent.subscription.TreeAccess;
+import dev.fileswarm.agent.tracker.FeedEvent;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.transfer.DownLine;
 import dev.fileswarm.agent.transfer.PeerPool;
@@ -90,7 +91,11 @@ record DownloadServices(
                 artifacts,
                 access,
                 log::say));
-        network.people().forwardEventsTo(subscriptions);
+        network.people().forwardEventsTo(event -> {
+            artifacts.grants().on(event);
+            subscriptions.on(event);
+        });
+        artifacts.grants().onChange(_ -> subscriptions.on(new FeedEvent.ReadersChanged()));
 
         Gateways.Parts parts = new Gateways.Parts(
                 network.tracker(), network.people(), artifacts, storage.library(), indexCache, transfers);

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.gateway.Links;
 import dev.fileswarm.agent.gateway.ModificationTimes;
 import dev.fileswarm.agent.gateway.OfferedFiles;
 import dev.fileswarm.agent.gateway.Route;
+import dev.fileswarm.agent.gateway.ServedArtifacts;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubRoutes;
 import dev.fileswarm.agent.library.Library;
@@ -104,22 +105,20 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     settings.cacheBytes(),
                     settings.bounds().sources(),
                     swarm));
-            ArtifactReader artifacts = new ArtifactReader(parts.artifacts(), reader, parts.indexes());
+            ServedArtifacts served =
+                    new ServedArtifacts(parts.artifacts(), parts.tracker().artifacts(), settings.privateArtifacts());
+            ArtifactReader artifacts = new ArtifactReader(served, reader, parts.indexes());
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
             List<Route> routes = List.of(
                     new FilesRoute(offers, reader, times),
-                    new ArtifactsRoute(artifacts, parts.tracker().artifacts(), times),
+                    new ArtifactsRoute(artifacts, times),
                     new HubRoutes(artifacts, settings.trusted(), times));
             GatewayServer server = opened.add(GatewayServer.start(settings, token, routes));
             int port = server.port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
             Links links = new Links(
-                    url,
-                    settings.url() == null && settings.bind().isLoopbackAddress(),
-                    token,
-                    offers,
-                    parts.artifacts());
+                    url, settings.url() == null && settings.bind().isLoopbackAddress(), token, offers, served);
             Address address = new Address(url, port, folder.tokenFile());
             running = new Running(settings, address, links, reader, server);
             return address;

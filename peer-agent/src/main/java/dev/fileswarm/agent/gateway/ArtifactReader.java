@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.gateway;
 
-import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ResolvedVersion;
@@ -20,12 +20,12 @@ import java.util.List;
 
 /** Resolves references and opens their trees for routes. Thread-safe. */
 public final class ArtifactReader {
-    private final Artifacts artifacts;
+    private final ServedArtifacts artifacts;
     private final ContentReader reader;
     private final IndexCache indexes;
     private final RecentAnswers<Reference, ResolvedVersion> answers;
 
-    public ArtifactReader(Artifacts artifacts, ContentReader reader, IndexCache indexes) {
+    public ArtifactReader(ServedArtifacts artifacts, ContentReader reader, IndexCache indexes) {
         this.artifacts = artifacts;
         this.reader = reader;
         this.indexes = indexes;
@@ -33,7 +33,7 @@ public final class ArtifactReader {
     }
 
     /** For lists of versions and tags, which always ask the tracker. */
-    public Artifacts artifacts() {
+    public ServedArtifacts artifacts() {
         return artifacts;
     }
 
@@ -44,7 +44,7 @@ public final class ArtifactReader {
 
     /** Opens the tree of a version, fetching its index if necessary. */
     public OpenTree open(ArtifactVersion version) throws AgentException, IOException, InterruptedException {
-        ContentId index = TreeId.parse(version.tree()).index();
+        ScopedContent index = new ScopedContent(TreeId.parse(version.tree()).index(), version.scope());
         TreeRequest tree = TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true);
         IndexCache.Lease lease = indexes.open(tree, ContentId.parse(version.body()), file -> load(index, file));
         // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
@@ -52,13 +52,13 @@ public final class ArtifactReader {
     }
 
     /** Reads an index through the chunk cache, which seeds it. Concurrent requests wait for it together, and one writes it. */
-    private void load(ContentId index, Path file) throws AgentException, IOException, InterruptedException {
-        reader.copy(index, 0, index.sizeBytes(), _ -> {});
+    private void load(ScopedContent index, Path file) throws AgentException, IOException, InterruptedException {
+        reader.copy(index, 0, index.id().sizeBytes(), _ -> {});
         synchronized (this) {
             if (Files.exists(file)) return;
             Path partial = Files.createTempFile(file.getParent(), ".index", null);
             try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                reader.copy(index, 0, index.sizeBytes(), bytes -> {
+                reader.copy(index, 0, index.id().sizeBytes(), bytes -> {
                     while (bytes.hasRemaining()) channel.write(bytes);
                 });
                 Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);

@@ -7,10 +7,7 @@ import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.ArtifactClient;
-import dev.fileswarm.agent.tracker.Page;
-import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
@@ -20,10 +17,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.util.URIUtil;
-import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /artifacts/OWNER/NAME/VERSION-or-TAG/PATH}, and a listing at each level above. */
-public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker, ModificationTimes times) implements Route {
+public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) implements Route {
     static final String PREFIX = "artifacts";
 
     /** The shortest path that names a version, with placeholders. */
@@ -75,27 +71,19 @@ public record ArtifactsRoute(ArtifactReader reader, ArtifactClient tracker, Modi
     }
 
     private void listOwners(Exchange exchange) throws AgentException, IOException {
-        Stream<String> owners =
-                artifactsOf(null).stream().map(artifact -> artifact.owner().value());
+        Stream<String> owners = reader.artifacts().list(null).stream()
+                .map(artifact -> artifact.owner().value());
         Listing.send(exchange, "Artifacts", Listing.folders(owners.distinct().sorted()));
     }
 
     private void listArtifacts(Exchange exchange, PeerName owner) throws AgentException, IOException {
-        List<ArtifactClient.Artifact> artifacts = artifactsOf(owner);
+        List<ArtifactClient.Artifact> artifacts = reader.artifacts().list(owner);
         if (artifacts.isEmpty()) throw new Refusal(404, owner + " has no artifacts", "see /artifacts/");
         Listing.send(
                 exchange,
                 owner.value(),
                 Listing.folders(
                         artifacts.stream().map(artifact -> artifact.name().value())));
-    }
-
-    private List<ArtifactClient.Artifact> artifactsOf(@Nullable PeerName owner) throws AgentException {
-        try {
-            return Page.all(after -> tracker.list(null, owner, null, after, Page.MAX_LIMIT));
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
     }
 
     private void listVersions(Exchange exchange, Reference artifact) throws AgentException, IOException {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway;
 
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.time.Instant;
@@ -31,7 +32,8 @@ public record FilesRoute(OfferedFiles offers, ContentReader reader, Modification
         OfferedFiles.File file = offers.find(path.get(1));
         String name = path.size() == 3 ? path.get(2) : file.name();
         Instant modified = times.of(PREFIX + "/" + path.get(1), file.content().toString());
-        new ServedFile(name, file.content(), modified, file.content(), 0).send(exchange, reader);
+        new ServedFile(name, file.content(), modified, ScopedContent.ofPublic(file.content()), 0)
+                .send(exchange, reader);
         return true;
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway;
 
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.GatewayService;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls null for plain HTTP
  * @param url the start of every URL that the gateway writes, without a trailing slash; null to derive it from the address
  * @param trusted the members whose imports are served under their names on the Hugging Face hub, in order of precedence
+ * @param privateArtifacts the private artifacts that are served to all clients
  */
 public record GatewaySettings(
         InetAddress bind,
@@ -26,6 +28,7 @@ public record GatewaySettings(
         @Nullable TlsFiles tls,
         @Nullable String url,
         List<PeerName> trusted,
+        List<Reference> privateArtifacts,
         Bounds bounds) {
 
     /**
@@ -50,6 +53,7 @@ public record GatewaySettings(
                 tls.isEmpty() ? null : new TlsFiles(tls.getFirst(), tls.getLast()),
                 options.url(),
                 options.trusted().stream().map(PeerName::new).toList(),
+                options.privateArtifacts().stream().map(Reference::parse).toList(),
                 Bounds.STANDARD);
     }
 
@@ -64,7 +68,8 @@ public record GatewaySettings(
                         ? List.of()
                         : List.of(tls.certificate().toString(), tls.key().toString()),
                 url,
-                trusted.stream().map(PeerName::value).toList());
+                trusted.stream().map(PeerName::value).toList(),
+                privateArtifacts.stream().map(Reference::toString).toList());
     }
 
     /** A gateway on loopback that has a public URL is behind a proxy, whose clients look local. */

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway;
 
-import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -23,10 +22,10 @@ public final class Links {
     private final boolean isLoopback;
     private final LinkSigner signer;
     private final OfferedFiles offers;
-    private final Artifacts artifacts;
+    private final ServedArtifacts artifacts;
 
     /** Takes the URL of the gateway without a trailing slash, and whether it works only on this machine. */
-    public Links(String baseUrl, boolean isLoopback, String token, OfferedFiles offers, Artifacts artifacts) {
+    public Links(String baseUrl, boolean isLoopback, String token, OfferedFiles offers, ServedArtifacts artifacts) {
         this.baseUrl = baseUrl;
         this.isLoopback = isLoopback;
         this.signer = new LinkSigner(token);
@@ -65,7 +64,7 @@ public final class Links {
                     String.valueOf(e.getMessage()),
                     "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
         }
-        ArtifactVersion version = artifacts.resolve(reference).version();
+        ArtifactVersion version = artifacts.resolveForLink(reference);
         return List.of(ArtifactsRoute.PREFIX, version.owner(), version.name(), "v" + version.number());
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway;
 
 import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tree.TreeEntry;
@@ -77,18 +78,22 @@ public final class OpenTree implements AutoCloseable {
     public void send(Exchange exchange, TreeEntry.File file, Instant modified)
             throws AgentException, IOException, InterruptedException {
         String name = TreePaths.name(exchange.path().getLast());
-        new ServedFile(name, file.content(), modified, index().body(), file.bodyOffset()).send(exchange, reader);
+        new ServedFile(name, file.content(), modified, body(), file.bodyOffset()).send(exchange, reader);
     }
 
     /** Writes the bytes of a file of this tree, fetching them if necessary. The stream stays open. */
     public void write(TreeEntry.File file, OutputStream out) throws AgentException, IOException, InterruptedException {
-        reader.copy(index().body(), file.bodyOffset(), file.sizeBytes(), Channels.newChannel(out)::write);
+        reader.copy(body(), file.bodyOffset(), file.sizeBytes(), Channels.newChannel(out)::write);
     }
 
     /** Answers with a folder of this tree as a tar archive. */
     void sendTar(Exchange exchange, TreeEntry.Folder folder, Instant modified)
             throws AgentException, IOException, InterruptedException {
         new TarDownload(version, index(), folder, modified).send(exchange, reader);
+    }
+
+    private ScopedContent body() {
+        return new ScopedContent(index().body(), version.scope());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.gateway;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param container the content that has the file's bytes: the file itself, or the body of a tree
  * @param offset where the bytes start in the container
  */
-record ServedFile(String name, ContentId id, Instant modified, ContentId container, long offset) {
+record ServedFile(String name, ContentId id, Instant modified, ScopedContent container, long offset) {
     /** Answers with the file or a range of it. HEAD and 304 need no data. An ETag that the route has set is kept. */
     void send(Exchange exchange, ContentReader reader) throws AgentException, IOException, InterruptedException {
         Validators validators =

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.TreeProblems;
@@ -58,7 +59,7 @@ record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder fo
         long lengthBytes = chunks.indexes()
                 .mapToLong(chunk -> layout.chunkLength(new ChunkIndex(chunk)))
                 .sum();
-        reader.copy(index.body(), start, lengthBytes, tar::write);
+        reader.copy(new ScopedContent(index.body(), version.scope()), start, lengthBytes, tar::write);
     }
 
     private void requireNoOutsideLink() throws Refusal {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.hub;
 
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactTag;
@@ -59,20 +60,22 @@ public final class Importer {
         this.listener = listener;
     }
 
-    /** Imports the files that the filter selects. After a failure, another call resumes the download. */
-    public ImportReport run(HubSource source, PathFilter filter, Strategy strategy)
+    /** Imports the files that the filter selects into an artifact of the given scope. After a failure, another call resumes the download. */
+    public ImportReport run(HubSource source, PathFilter filter, Strategy strategy, Scope scope)
             throws AgentException, IOException, InterruptedException {
         HubRepository repository = source.repository();
         trees.checkRollout(new RolloutRequest(
                 repository.artifactName().toString(), source.tag().name(), strategy));
         try (ImportFolder folder = ImportFolder.lock(importsFolder, repository)) {
             EarlierImports earlier = EarlierImports.find(trees, storeFolder, self + "/" + repository.artifactName());
-            String commit = resolve(source);
+            String commit = resolve(source, scope);
             List<HubFile> files = hub.list(repository, commit);
             Optional<EarlierImports.Snapshot> same = earlier.ofCommit(repository, commit);
             Selection selection = Selection.of(source, files, filter, same);
 
-            if (same.isPresent() && selection.included().stream().allMatch(same.get()::has)) {
+            if (same.isPresent()
+                    && same.get().version().scope().equals(scope)
+                    && selection.included().stream().allMatch(same.get()::has)) {
                 ArtifactVersion version = same.get().version();
                 TagChange change = move(source.tag().name(), version, strategy);
                 folder.delete();
@@ -93,15 +96,16 @@ public final class Importer {
         }
     }
 
-    private String resolve(HubSource source) throws AgentException, IOException, InterruptedException {
+    private String resolve(HubSource source, Scope scope) throws AgentException, IOException, InterruptedException {
         HubClient.Revision revision = hub.resolve(source);
         HubRepository repository = source.repository();
         if (HubSource.isCommit(source.revision()) && !source.revision().equals(revision.commit())) {
             throw HubHttp.invalidAnswer("it describes another commit than " + source.revision());
         }
-        if (revision.isPrivate() || revision.isGated()) {
-            listener.warn(repository + " is " + (revision.isPrivate() ? "private" : "gated")
-                    + " on the hub, but every member and every user of a gateway can read it once it is imported");
+        if (!scope.isPrivate() && (revision.isPrivate() || revision.isGated())) {
+            listener.warn(
+                    repository + " is " + (revision.isPrivate() ? "private" : "gated")
+                            + " on the hub, but every member and every user of a gateway can read it once it is imported; --readers prevents that");
         }
         if (HubRepository.isValidId(revision.id()) && !revision.id().equalsIgnoreCase(repository.id())) {
             listener.note("the hub now calls this repository " + revision.id()

@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.library;
 
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.transfer.ContentSource;
 
-/** A source of verified bytes of one content, and the reason why the agent has it. */
-public record Hold(ContentSource source, Reason reason) {
+/** A source of verified bytes of one content, the reason why the agent has it, and who may read it. */
+public record Hold(ContentSource source, Reason reason, Scope scope) {
     /** Why the agent holds a content. */
     public enum Reason {
         /** A whole file that was offered or downloaded. */
@@ -21,7 +22,7 @@ public record Hold(ContentSource source, Reason reason) {
     }
 
     public static Hold of(PartFile unfinished) {
-        return new Hold(new PartFileSource(unfinished), Reason.DOWNLOAD);
+        return new Hold(new PartFileSource(unfinished), Reason.DOWNLOAD, unfinished.scope());
     }
 
     public ContentId content() {

@@ -4,6 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.transfer.ContentSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Maps each content to its {@link Hold}s, and announces what they hold together. Thread-safe. The lock of the table is never held
@@ -27,7 +30,7 @@ public final class Library {
         /** These chunks are held, and peers know that from {@link #verified}. */
         void progressed(ContentId content, ChunkSet chunks);
 
-        void verified(ContentId content, ChunkIndex chunk);
+        void verified(ContentId content, Scope scope, ChunkIndex chunk);
 
         void gone(ContentId content);
     }
@@ -85,10 +88,15 @@ public final class Library {
         announce(hold.content());
     }
 
-    /** Returns a whole file if there is one, and otherwise all holds as one source. */
-    public synchronized Optional<ContentSource> find(ContentId content) {
+    /** Returns what a reader in the scope may read: a whole file if there is one, and otherwise all such holds as one source. */
+    public Optional<ContentSource> find(ContentId content, Scope scope) {
+        return combine(content, held -> held.supplies(scope));
+    }
+
+    private synchronized Optional<ContentSource> combine(ContentId content, Predicate<Scope> isIncluded) {
         List<ContentSource> sources = new ArrayList<>();
         for (Hold hold : byContent.getOrDefault(content, Set.of())) {
+            if (!isIncluded.test(hold.scope())) continue;
             if (hold.reason() == Hold.Reason.FILE) return Optional.of(hold.source());
             sources.add(hold.source());
         }
@@ -99,8 +107,16 @@ public final class Library {
 
     /** Returns the chunks that all holds have together. */
     public ChunkSet held(ContentId content) {
-        return find(content)
-                .map(ContentSource::held)
+        return chunksOf(content, combine(content, _ -> true));
+    }
+
+    /** Returns the chunks that a reader in the content's scope may read. */
+    public ChunkSet held(ScopedContent content) {
+        return chunksOf(content.id(), find(content.id(), content.scope()));
+    }
+
+    private static ChunkSet chunksOf(ContentId content, Optional<ContentSource> source) {
+        return source.map(ContentSource::held)
                 .orElseGet(() -> ChunkSet.none(content.layout().chunkCount()));
     }
 
@@ -135,8 +151,8 @@ public final class Library {
     }
 
     /** Announces one chunk that a download has verified. Does not block. */
-    public void verified(ContentId content, ChunkIndex chunk) {
-        announcements.verified(content, chunk);
+    public void verified(ContentId content, Scope scope, ChunkIndex chunk) {
+        announcements.verified(content, scope, chunk);
         tellWatchers(content);
     }
 

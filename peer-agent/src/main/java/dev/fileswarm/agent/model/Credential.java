@@ -22,6 +22,12 @@ public record Credential(String text, String trackerId, PeerName name, PeerKey k
      * @throws IllegalArgumentException saying what is wrong with it
      */
     public static Credential verify(String text, PeerKey clusterKey) {
+        String[] lines = signedLines(text, clusterKey, HEADER);
+        return new Credential(text, lines[1], new PeerName(lines[2]), PeerKey.parse(lines[3]), expiry(lines[4]));
+    }
+
+    /** Verifies the envelope that credentials and grants share, and returns its five lines. */
+    static String[] signedLines(String text, PeerKey clusterKey, String header) {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 2 || text.length() > MAX_TEXT_BYTES) {
             throw new IllegalArgumentException("not a credential: expected PAYLOAD.SIGNATURE");
@@ -31,10 +37,10 @@ public record Credential(String text, String trackerId, PeerName name, PeerKey k
             throw new IllegalArgumentException("the credential was not signed by this cluster");
         }
         String[] lines = new String(payload, StandardCharsets.UTF_8).split("\n", -1);
-        if (lines.length != 5 || !lines[0].equals(HEADER)) {
+        if (lines.length != 5 || !lines[0].equals(header)) {
             throw new IllegalArgumentException("not a credential of a known kind");
         }
-        return new Credential(text, lines[1], new PeerName(lines[2]), PeerKey.parse(lines[3]), expiry(lines[4]));
+        return lines;
     }
 
     private static Instant expiry(String seconds) {

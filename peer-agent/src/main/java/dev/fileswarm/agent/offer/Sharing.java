@@ -4,6 +4,7 @@ import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.serve.SharedFilesListener;
 import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
@@ -54,8 +55,8 @@ public final class Sharing implements Library.Announcements, SharedFilesListener
     }
 
     @Override
-    public void verified(ContentId content, ChunkIndex chunk) {
-        pool.chunkVerified(content, chunk);
+    public void verified(ContentId content, Scope scope, ChunkIndex chunk) {
+        pool.chunkVerified(content, scope, chunk);
     }
 
     @Override

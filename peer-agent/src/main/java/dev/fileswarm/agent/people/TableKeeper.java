@@ -143,6 +143,7 @@ final class TableKeeper implements AutoCloseable {
                     FeedEvent.Resync _,
                     FeedEvent.MessageWaiting _,
                     FeedEvent.Assigned _,
+                    FeedEvent.ReadersChanged _,
                     FeedEvent.Introduced _ -> false;
         };
     }
@@ -207,7 +208,10 @@ final class TableKeeper implements AutoCloseable {
             case FeedEvent.PeerOffline went -> table.wentOffline(went.name()).ifPresent(notices);
             case FeedEvent.OffersChanged changed -> table.changed(changed).ifPresent(notices);
             case FeedEvent.Ended _ -> isCurrent = false;
-            case FeedEvent.MessageWaiting _, FeedEvent.Assigned _, FeedEvent.Introduced _ -> {}
+            case FeedEvent.MessageWaiting _,
+                    FeedEvent.Assigned _,
+                    FeedEvent.ReadersChanged _,
+                    FeedEvent.Introduced _ -> {}
         }
     }
 

@@ -55,7 +55,11 @@ final class TrackerEvents implements FeedListener, PresenceListener, RetryListen
             case FeedEvent.Opened _, FeedEvent.Resync _, FeedEvent.MessageWaiting _ -> inbox.wake();
             case FeedEvent.Introduced asked -> introduced.accept(asked.from().name());
             case FeedEvent.Ended _ -> checkPresence.run();
-            case FeedEvent.PeerOnline _, FeedEvent.PeerOffline _, FeedEvent.OffersChanged _, FeedEvent.Assigned _ -> {}
+            case FeedEvent.PeerOnline _,
+                    FeedEvent.PeerOffline _,
+                    FeedEvent.OffersChanged _,
+                    FeedEvent.Assigned _,
+                    FeedEvent.ReadersChanged _ -> {}
         }
     }
 

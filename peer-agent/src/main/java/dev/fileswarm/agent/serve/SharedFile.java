@@ -9,6 +9,7 @@ import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Manifest;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.transfer.ContentSource;
 import dev.fileswarm.agent.transfer.FileChangedException;
@@ -53,7 +54,7 @@ final class SharedFile implements ContentSource {
     }
 
     Hold hold() {
-        return new Hold(this, Hold.Reason.FILE);
+        return new Hold(this, Hold.Reason.FILE, Scope.PUBLIC);
     }
 
     @Override

@@ -51,6 +51,9 @@ public interface AgentService {
     /** Artifacts: folders and files with versions. */
     TreesService trees();
 
+    /** Who may read private artifacts. */
+    ReadersService readers();
+
     /** The progress of rollouts. */
     RolloutsService rollouts();
 

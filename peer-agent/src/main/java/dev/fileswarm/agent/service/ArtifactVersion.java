@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import java.time.Instant;
@@ -61,5 +63,14 @@ public record ArtifactVersion(
     /** The reference to exactly this version, such as {@code anna/model:v7}. */
     public String reference() {
         return owner + "/" + name + ":v" + number;
+    }
+
+    public Scope scope() {
+        return Scope.ofVersion(owner, name, attributes);
+    }
+
+    /** The artifact that this is a version of. */
+    public Reference artifact() {
+        return Reference.parse(owner + "/" + name);
     }
 }

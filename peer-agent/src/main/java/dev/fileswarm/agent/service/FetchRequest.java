@@ -3,6 +3,8 @@ package dev.fileswarm.agent.service;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.store.Umask;
@@ -74,6 +76,11 @@ public sealed interface FetchRequest {
         return ContentId.parse(content());
     }
 
+    default ScopedContent scopedContent() {
+        return new ScopedContent(
+                contentId(), this instanceof Tree version ? version.tree().scope() : Scope.PUBLIC);
+    }
+
     default String fileName() {
         return destination().name();
     }
@@ -94,12 +101,12 @@ public sealed interface FetchRequest {
     /** What an earlier run left of the download. */
     default LeftFile left() throws StoreException {
         return this instanceof Tree
-                ? LeftFile.ofTree(folderPath(), fileName(), contentId())
+                ? LeftFile.ofTree(folderPath(), fileName(), scopedContent())
                 : LeftFile.of(folderPath(), fileName(), contentId());
     }
 
     /** Whether another request for the same target continues the partial data of this one. */
     default boolean sharesPartialData(FetchRequest other) {
-        return content().equals(other.content()) && (this instanceof Tree) == (other instanceof Tree);
+        return scopedContent().equals(other.scopedContent()) && (this instanceof Tree) == (other instanceof Tree);
     }
 }

@@ -22,7 +22,8 @@ public interface GatewayService {
             boolean open,
             List<String> tlsFiles,
             @Nullable String url,
-            List<String> trusted) {}
+            List<String> trusted,
+            List<String> privateArtifacts) {}
 
     /**
      * Where a gateway can be reached.

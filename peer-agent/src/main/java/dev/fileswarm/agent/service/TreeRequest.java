@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.model.Scope;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param exclude patterns of the paths to leave out
  * @param outsideLinks whether links that leave the tree are allowed
  * @param hardLinks null unless the copy shares files with other versions
+ * @param scopeId null for a public version
  */
 @NullMarked
 public record TreeRequest(
@@ -28,7 +30,8 @@ public record TreeRequest(
         List<String> include,
         List<String> exclude,
         boolean outsideLinks,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable HardLinks hardLinks) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable HardLinks hardLinks,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scopeId) {
     /** The attribute of a version that holds the content id of its cut list. */
     public static final String CUTS_ATTRIBUTE = "cuts";
 
@@ -57,15 +60,21 @@ public record TreeRequest(
                 include,
                 exclude,
                 outsideLinks,
-                null);
+                null,
+                version.scope().toStored());
     }
 
     public TreeRequest withHardLinks(HardLinks links) {
-        return new TreeRequest(id, artifact, version, size, files, cuts, include, exclude, outsideLinks, links);
+        return new TreeRequest(
+                id, artifact, version, size, files, cuts, include, exclude, outsideLinks, links, scopeId);
     }
 
     /** Such as {@code anna/model:v7}. */
     public String reference() {
         return artifact + ":v" + version;
+    }
+
+    public Scope scope() {
+        return Scope.ofStored(scopeId);
     }
 }

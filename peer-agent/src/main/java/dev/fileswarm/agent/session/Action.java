@@ -11,6 +11,7 @@ import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HashesRequest;
 import dev.fileswarm.agent.wire.Hello;
 import dev.fileswarm.agent.wire.LaneOffer;
+import dev.fileswarm.agent.wire.PresentGrant;
 import dev.fileswarm.agent.wire.PrivateText;
 import dev.fileswarm.agent.wire.RefuseReason;
 import dev.fileswarm.agent.wire.Request;
@@ -68,6 +69,9 @@ public sealed interface Action {
 
     /** The other side can read compressed blocks. */
     record TakeCompression(AcceptCompression accepted) implements Action {}
+
+    /** Check the grant, and apply it to the other side's requests about its content. */
+    record TakeGrant(PresentGrant presented) implements Action {}
 
     /** Serve this request no further: the other side withdrew it. */
     record StopServing(int request) implements Action {}

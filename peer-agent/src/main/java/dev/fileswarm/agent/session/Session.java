@@ -22,6 +22,7 @@ import dev.fileswarm.agent.wire.LaneOffer;
 import dev.fileswarm.agent.wire.LaneRequest;
 import dev.fileswarm.agent.wire.Ping;
 import dev.fileswarm.agent.wire.Pong;
+import dev.fileswarm.agent.wire.PresentGrant;
 import dev.fileswarm.agent.wire.PrivateText;
 import dev.fileswarm.agent.wire.Refuse;
 import dev.fileswarm.agent.wire.Request;
@@ -292,6 +293,7 @@ public final class Session {
             case CompressedBlocks _ ->
                 throw new IllegalArgumentException("blocks are inflated before the session takes them");
             case AcceptCompression accepted -> List.of(new Action.TakeCompression(accepted));
+            case PresentGrant presented -> List.of(new Action.TakeGrant(presented));
             case Hashes hashes -> optional(ownRequests.take(hashes));
             case Cancel cancel ->
                 theirRequests.end(cancel.request()) ? List.of(new Action.StopServing(cancel.request())) : List.of();

@@ -108,7 +108,16 @@ public final class Catalogue implements AutoCloseable {
 
     /** @return whether there was one */
     public boolean removeDownload(Path folder, String name) {
-        return change(true, open -> open.removeDownload(folder, name));
+        return removeDownload(folder, name, Map.of(), List.of());
+    }
+
+    /** Removes an entry and changes values in one commit. */
+    public boolean removeDownload(Path folder, String name, Map<String, String> kept, Collection<String> dropped) {
+        return change(true, open -> {
+            kept.forEach(open::value);
+            dropped.forEach(open::removeValue);
+            return open.removeDownload(folder, name);
+        });
     }
 
     public Optional<String> value(String key) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.store;
 
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +19,12 @@ public final class LeftFile {
     }
 
     public static LeftFile of(Path folder, String fileName, ContentId content) throws StoreException {
-        return new LeftFile(content, fileName, PartNames.of(folder, fileName, content));
+        return new LeftFile(content, fileName, PartNames.of(folder, fileName, ScopedContent.ofPublic(content)));
     }
 
     /** Like {@link #of}, for the staging folder of a tree. */
-    public static LeftFile ofTree(Path folder, String fileName, ContentId body) throws StoreException {
-        return new LeftFile(body, fileName, PartNames.ofTree(folder, fileName, body));
+    public static LeftFile ofTree(Path folder, String fileName, ScopedContent body) throws StoreException {
+        return new LeftFile(body.id(), fileName, PartNames.ofTree(folder, fileName, body));
     }
 
     /** Whether a path is named like an unfinished download or its map. */

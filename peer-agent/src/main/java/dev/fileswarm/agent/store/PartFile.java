@@ -6,6 +6,8 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Manifest;
+import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.model.ScopedContent;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -80,16 +82,22 @@ public final class PartFile implements AutoCloseable {
     /** As {@link #open(Path, String, ContentId, HashProgress)}, and creates the file under a further umask. */
     public static PartFile open(Path folder, String fileName, ContentId content, HashProgress checking, Umask umask)
             throws StoreException {
+        return open(folder, fileName, ScopedContent.ofPublic(content), checking, umask);
+    }
+
+    /** The same for a content that may be private. */
+    public static PartFile open(Path folder, String fileName, ScopedContent content, HashProgress checking, Umask umask)
+            throws StoreException {
         PartNames names = PartNames.of(folder, fileName, content);
-        return open(names, content, checking, () -> PartOpening.open(names, fileName, content, umask));
+        return open(names, content.id(), checking, () -> PartOpening.open(names, fileName, content.id(), umask));
     }
 
     /** As {@link #open(Path, String, ContentId, HashProgress)}, for bytes that are not kept in one file. */
     public static PartFile open(
-            Path folder, String fileName, ContentId content, HashProgress checking, PartData.Opener opener)
+            Path folder, String fileName, ScopedContent content, HashProgress checking, PartData.Opener opener)
             throws StoreException {
         PartNames names = PartNames.ofTree(folder, fileName, content);
-        return open(names, content, checking, () -> PartOpening.open(names, fileName, content, opener));
+        return open(names, content.id(), checking, () -> PartOpening.open(names, fileName, content.id(), opener));
     }
 
     private interface Opening {
@@ -117,6 +125,10 @@ public final class PartFile implements AutoCloseable {
 
     public ContentId content() {
         return content;
+    }
+
+    public Scope scope() {
+        return names.scope();
     }
 
     /** Where the bytes are kept. */

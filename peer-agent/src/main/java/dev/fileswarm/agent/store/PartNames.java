@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.store;
 
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.model.ScopedContent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,26 +18,29 @@ import java.util.zip.CRC32;
  * @param data {@code .NAME.ID8.part} beside it
  * @param map {@code .NAME.ID8.part.map} beside it
  */
-record PartNames(Path target, Path data, Path map) {
-    static final Pattern PATTERN = Pattern.compile("\\..+\\.[0-9a-f]{8}(\\.tree)?\\.part(\\.map)?");
+record PartNames(Path target, Path data, Path map, Scope scope) {
+    static final Pattern PATTERN = Pattern.compile("\\..+\\.[0-9a-f]{8}(@[0-9a-f]{32})?(\\.tree)?\\.part(\\.map)?");
 
     private static final String DATA_SUFFIX = ".part";
     private static final String MAP_SUFFIX = ".map";
 
-    static PartNames of(Path folder, String fileName, ContentId content) throws StoreException {
-        return withSuffix(folder, fileName, "." + content.shortForm() + DATA_SUFFIX);
+    static PartNames of(Path folder, String fileName, ScopedContent content) throws StoreException {
+        return withSuffix(folder, fileName, content, DATA_SUFFIX);
     }
 
     /**
      * The body of a tree with one file has the content id of that file, so its staging folder needs another name. That folder
      * lies beside the target or inside it, and stays where an earlier run has put it.
      */
-    static PartNames ofTree(Path folder, String fileName, ContentId body) throws StoreException {
-        PartNames beside = withSuffix(folder, fileName, "." + body.shortForm() + ".tree" + DATA_SUFFIX);
+    static PartNames ofTree(Path folder, String fileName, ScopedContent body) throws StoreException {
+        PartNames beside = withSuffix(folder, fileName, body, ".tree" + DATA_SUFFIX);
         Path target = beside.target;
         if (!Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS) || Files.exists(beside.data)) return beside;
         PartNames inside = new PartNames(
-                target, target.resolve(beside.data.getFileName()), target.resolve(beside.map.getFileName()));
+                target,
+                target.resolve(beside.data.getFileName()),
+                target.resolve(beside.map.getFileName()),
+                beside.scope);
         return Files.exists(inside.data) || Files.exists(inside.map) || isBetterInside(target) ? inside : beside;
     }
 
@@ -59,12 +63,18 @@ record PartNames(Path target, Path data, Path map) {
                 ".%s.%08x%s".formatted(label, ThreadLocalRandom.current().nextInt(), DATA_SUFFIX));
     }
 
-    private static PartNames withSuffix(Path folder, String fileName, String suffix) throws StoreException {
+    private static PartNames withSuffix(Path folder, String fileName, ScopedContent content, String extension)
+            throws StoreException {
+        String suffix = "." + content.id().shortForm() + content.scope().suffix() + extension;
         SafeFileName.chosen(fileName);
         int room = SafeFileName.MAX_BYTES - 1 - suffix.length() - MAP_SUFFIX.length();
         String data = "." + shortened(fileName, room) + suffix;
         Path absolute = folder.toAbsolutePath();
-        return new PartNames(absolute.resolve(fileName), absolute.resolve(data), absolute.resolve(data + MAP_SUFFIX));
+        return new PartNames(
+                absolute.resolve(fileName),
+                absolute.resolve(data),
+                absolute.resolve(data + MAP_SUFFIX),
+                content.scope());
     }
 
     /** Deletes the unfinished file, or the staging folder in its place, and its map, where they are. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.subscription;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.service.Subscription;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,11 +39,19 @@ record FolderRecord(
      * A folder below {@code versions} that Fileswarm has made.
      *
      * @param file the name of the only file of a single-file artifact; null for a folder
+     * @param scopeId null for a public version
      */
     record Version(
-            long number, String tree, String body, @Nullable String file, Condition condition) {
+            long number,
+            String tree,
+            String body,
+            @Nullable String file,
+            Condition condition,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String scopeId) {
         Version in(Condition next) {
-            return new Version(number, tree, body, file, next);
+            return new Version(number, tree, body, file, next, scopeId);
         }
     }
 

@@ -215,12 +215,24 @@ final class KeptVersions {
 
     private Version add(ArtifactVersion wanted, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
-        Version version = new Version(wanted.number(), wanted.tree(), wanted.body(), null, Condition.INCOMPLETE);
+        Version version = new Version(
+                wanted.number(),
+                wanted.tree(),
+                wanted.body(),
+                null,
+                Condition.INCOMPLETE,
+                wanted.scope().toStored());
         if (wanted.files() == 1) {
             try (TreeIndex index = TreeIndex.open(store.indexOf(wanted, FetchOptions.DEFAULT, downloader))) {
                 String file =
                         index.isSingleFile() ? index.files().iterator().next().path() : null;
-                version = new Version(wanted.number(), wanted.tree(), wanted.body(), file, Condition.INCOMPLETE);
+                version = new Version(
+                        wanted.number(),
+                        wanted.tree(),
+                        wanted.body(),
+                        file,
+                        Condition.INCOMPLETE,
+                        wanted.scope().toStored());
             }
         }
         folder.save(folder.state().with(version));

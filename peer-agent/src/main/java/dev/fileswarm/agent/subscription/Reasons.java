@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.subscription;
 
+import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.store.StoreException;
@@ -57,5 +58,10 @@ final class Reasons {
         if (plain.length() <= SubscriberReport.MAX_REASON_LENGTH) return plain;
         int end = SubscriberReport.MAX_REASON_LENGTH;
         return plain.substring(0, Character.isLowSurrogate(plain.charAt(end)) ? end - 1 : end);
+    }
+
+    static String noLongerReader(Reference tag) {
+        return "this machine is no longer a reader of " + tag.withSelector(Reference.Tag.LATEST)
+                + "; it keeps its files, and follows again if " + tag.owner() + " adds it";
     }
 }

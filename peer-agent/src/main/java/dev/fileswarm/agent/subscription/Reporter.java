@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SubscriberReport;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
+import dev.fileswarm.agent.tracker.TrackerLoop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -226,22 +226,26 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                 sync.problem(), "nothing has been pushed to this tag" + (hint == null ? "" : "; " + hint));
     }
 
-    private static SubscriptionStatus statusOf(
+    private SubscriptionStatus statusOf(
             Follower follower, SubscriptionList subscriptions, SubscriberProgress unassigned) {
         FollowerStatus.Snapshot status = follower.status().snapshot();
         Goal goal = status.goal();
+        SubscriberProgress withoutGoal = artifacts.grants().isRevoked(follower.reference())
+                ? SubscriberProgress.waiting(Reasons.noLongerReader(follower.reference()))
+                : unassigned;
         return subscriptions.status(
                 follower.subscription(),
                 follower.reference().name(),
                 goal == null ? null : goal.version().number(),
-                goal == null && status.refused() == null ? unassigned : status.progress(),
+                goal == null && status.refused() == null ? withoutGoal : status.progress(),
                 status.leftovers());
     }
 
     @Override
     public void on(FeedEvent event) {
         if (event instanceof FeedEvent.Opened || event instanceof FeedEvent.Resync) sync.reconnected();
-        if (event instanceof FeedEvent.Assigned) sync.loop().wake();
+        if (event instanceof FeedEvent.Assigned || event instanceof FeedEvent.ReadersChanged)
+            sync.loop().wake();
     }
 
     @Override

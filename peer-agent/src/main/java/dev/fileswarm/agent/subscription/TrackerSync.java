@@ -11,6 +11,7 @@ import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerLoop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

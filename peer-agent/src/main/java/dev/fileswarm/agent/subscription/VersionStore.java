@@ -3,6 +3,8 @@ package dev.fileswarm.agent.subscription;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -155,7 +157,7 @@ final class VersionStore {
         LeftFile.ofTree(
                         Objects.requireNonNull(root.getParent()),
                         root.getFileName().toString(),
-                        ContentId.parse(version.body()))
+                        new ScopedContent(ContentId.parse(version.body()), Scope.ofStored(version.scopeId())))
                 .delete();
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerKey;
@@ -36,10 +37,15 @@ public final class ArtifactClient {
             PeerName owner,
             ArtifactName name,
             @Nullable SignedTag latest,
-            @Nullable SignedVersion newest) {
+            @Nullable SignedVersion newest,
+            @JsonProperty("private") @Nullable Boolean isPrivate) {
         public Artifact {
             Required.field("owner", owner);
             Required.field("name", name);
+        }
+
+        public boolean hasReaders() {
+            return Boolean.TRUE.equals(isPrivate);
         }
     }
 
@@ -72,6 +78,8 @@ public final class ArtifactClient {
     private record MoveBody(long number, long counter, Map<String, String> attributes, String signature) {}
 
     private record WritersBody(long counter, List<SignedWriters.Writer> writers, String signature) {}
+
+    private record GrantBody(String grant) {}
 
     ArtifactClient(TrackerClient tracker) {
         this.tracker = tracker;
@@ -206,6 +214,44 @@ public final class ArtifactClient {
                 "PUT",
                 new Query("/sessions/current/writer-key"),
                 Map.of("key", key.toString(), "signature", signature));
+    }
+
+    /** Empty if the artifact is public, or hidden from this machine. */
+    public Optional<ReaderList> readers(PeerName owner, ArtifactName name) throws TrackerException {
+        try {
+            return Optional.of(tracker.get(new Query(path(owner, name) + "/readers"), Json.type(ReaderList.class)));
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.READERS_NOT_FOUND) || e.is(ProblemCode.NOT_FOUND)) return Optional.empty();
+            throw e;
+        }
+    }
+
+    public ReaderList setReaders(PeerName owner, ArtifactName name, List<String> readers) throws TrackerException {
+        return readerList("PUT", path(owner, name) + "/readers", Map.of("readers", readers));
+    }
+
+    public ReaderList addReader(PeerName owner, ArtifactName name, String reader) throws TrackerException {
+        return readerList("PUT", path(owner, name) + "/readers/" + Query.segment(reader), null);
+    }
+
+    public ReaderList removeReader(PeerName owner, ArtifactName name, String reader) throws TrackerException {
+        return readerList("DELETE", path(owner, name) + "/readers/" + Query.segment(reader), null);
+    }
+
+    private ReaderList readerList(String method, String path, @Nullable Object body) throws TrackerException {
+        return Answers.read(tracker.send(method, new Query(path), body), Json.type(ReaderList.class));
+    }
+
+    /** A new grant for this machine; empty if it is not a reader. */
+    public Optional<String> grant(PeerName owner, ArtifactName name) throws TrackerException {
+        try {
+            GrantBody body = Answers.read(
+                    tracker.send("POST", new Query(path(owner, name) + "/grants"), null), Json.type(GrantBody.class));
+            return Optional.ofNullable(body.grant());
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.READERS_NOT_FOUND)) return Optional.empty();
+            throw e;
+        }
     }
 
     private static Query tagPath(PeerName owner, ArtifactName name, String tag) {

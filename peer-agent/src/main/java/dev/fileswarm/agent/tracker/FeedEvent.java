@@ -46,6 +46,9 @@ public sealed interface FeedEvent {
     /** The assignment for one of this peer's subscriptions has changed. */
     record Assigned() implements FeedEvent {}
 
+    /** The readers of an artifact that this machine reads have changed. */
+    record ReadersChanged() implements FeedEvent {}
+
     /** A peer asked where this one is. */
     record Introduced(PeerInfo from) implements FeedEvent {
         public Introduced {

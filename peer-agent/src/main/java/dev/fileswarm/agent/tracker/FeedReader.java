@@ -93,6 +93,7 @@ final class FeedReader extends EventSourceListener {
                     case "offers" -> FeedReader.<FeedEvent.OffersChanged>parse(data, OFFERS);
                     case "message" -> new FeedEvent.MessageWaiting();
                     case "assignment" -> new FeedEvent.Assigned();
+                    case "readers" -> new FeedEvent.ReadersChanged();
                     case "introduction" -> FeedReader.<FeedEvent.Introduced>parse(data, INTRODUCED);
                     case "resync" -> new FeedEvent.Resync(reason(data));
                     case "goodbye" -> {

@@ -13,6 +13,7 @@ import java.util.List;
  * @param credential a fresh one, or null while the last is young
  * @param addresses where this peer is listed; null from a tracker that does not tell
  * @param agentVersion the version on this peer's record; empty for none, null from a tracker that stores no versions
+ * @param readersVersion changes with the readers of any artifact; null from a tracker without private artifacts
  */
 public record Lease(
         Instant leaseUntil,
@@ -24,4 +25,5 @@ public record Lease(
         String credential,
         Instant credentialExpiresAt,
         List<PeerEndpoint> addresses,
-        String agentVersion) {}
+        String agentVersion,
+        Long readersVersion) {}

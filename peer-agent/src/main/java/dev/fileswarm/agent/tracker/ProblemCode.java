@@ -41,6 +41,7 @@ public final class ProblemCode {
     public static final String VERSION_CONFLICT = "version-conflict";
     public static final String VERSION_NOT_FOUND = "version-not-found";
     public static final String VERSION_TAGGED = "version-tagged";
+    public static final String READERS_NOT_FOUND = "readers-not-found";
     public static final String WRITERS_NOT_FOUND = "writers-not-found";
     public static final String YOURSELF = "yourself";
 

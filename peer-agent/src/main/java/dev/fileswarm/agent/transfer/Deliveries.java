@@ -31,6 +31,7 @@ final class Deliveries {
                 case Action.TellSuggested told ->
                     followers.tell(told.content(), follower -> follower.suggests(told.chunks()));
                 case Action.AnnounceHeld told -> owner.followed(connection, told.content());
+                case Action.TakeGrant taken -> connection.takeGrant(taken.presented());
                 case Action.ServeBlocks asked -> owner.asked(connection, asked.request());
                 case Action.GiveBlocks got -> {
                     connection.came(got.content(), got.data().remaining(), onLane);

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.transfer;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.RefuseReason;
 import java.nio.ByteBuffer;
@@ -13,6 +14,11 @@ import java.util.List;
  * lasts nothing more is read from the link, which is how a slow disk holds back a fast peer.
  */
 public interface Follower {
+    /** The scope in which the received bytes are stored. Only its grant is shown to the peer. */
+    default Scope scope() {
+        return Scope.PUBLIC;
+    }
+
     /** What the peer holds now; replaces what was known. The set is the callee's. */
     void holds(ChunkSet chunks);
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.transfer;
 
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.wire.CloseReason;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,13 @@ final class Followers {
 
     Optional<Following> of(ContentId content) {
         return Optional.ofNullable(followed.get(content));
+    }
+
+    List<ContentId> inScope(Scope scope) {
+        return followed.entrySet().stream()
+                .filter(entry -> entry.getValue().follower.scope().equals(scope))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     boolean isEmpty() {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.selection.FirstCopies;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.wire.CloseReason;
@@ -25,6 +26,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Leading {
     /** A link that can be led. */
     interface Led extends RemotePeer {
+        /** The scope in which the other side may read the content. */
+        default Scope scopeOf(ContentId content) {
+            return Scope.PUBLIC;
+        }
+
         /** Tells the other side what to ask for alone; with no chunks, to wait. */
         void suggest(ContentId content, List<ChunkIndex> chunks);
 
@@ -73,7 +79,7 @@ final class Leading {
             if (swarm.isLed) fresh.add(link);
             else if (swarm.followers.size() > 1) fresh.addAll(swarm.followers.values());
             swarm.isLed = swarm.followers.size() > 1 || swarm.isLed;
-            for (Led each : fresh) ears.put(each.name(), new Ear(swarm, content, each.name()));
+            for (Led each : fresh) ears.put(each.name(), new Ear(swarm, content, each.name(), each.scopeOf(content)));
             swarm.ears.putAll(ears);
         }
         tell(swarm, content); // before it asks for anything else
@@ -146,11 +152,18 @@ final class Leading {
         private final Swarm swarm;
         private final ContentId content;
         private final PeerName peer;
+        private final Scope scope;
 
-        Ear(Swarm swarm, ContentId content, PeerName peer) {
+        Ear(Swarm swarm, ContentId content, PeerName peer, Scope scope) {
             this.swarm = swarm;
             this.content = content;
             this.peer = peer;
+            this.scope = scope;
+        }
+
+        @Override
+        public Scope scope() {
+            return scope;
         }
 
         @Override

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.transfer;
 
+import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transport.FrameChannel;
 import dev.fileswarm.agent.transport.Lane;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Takes work from a connection's outbox and sends it, on one thread, until the outbox is closed. */
@@ -24,6 +27,7 @@ final class LinkWriter {
     private final Condition hasWork;
     private final Outbox outbox; // guarded by lock
     private final Uploads uploads;
+    private final Function<ContentId, Scope> peerScopes;
     private final LinkCompression compression;
     private final Consumer<ServeJob> onServed; // called with the lock held
     private final Clock clock;
@@ -43,6 +47,7 @@ final class LinkWriter {
             ReentrantLock lock,
             Outbox outbox,
             Uploads uploads,
+            Function<ContentId, Scope> peerScopes,
             LinkCompression compression,
             Consumer<ServeJob> onServed,
             Clock clock) {
@@ -51,6 +56,7 @@ final class LinkWriter {
         this.hasWork = lock.newCondition();
         this.outbox = outbox;
         this.uploads = uploads;
+        this.peerScopes = peerScopes;
         this.compression = compression;
         this.onServed = onServed;
         this.clock = clock;
@@ -115,14 +121,15 @@ final class LinkWriter {
             case Outbox.Work.Frames(var frames) -> {
                 for (Frame frame : frames) link.send(frame);
             }
-            case Outbox.Work.TellHeld(var content) -> link.send(uploads.held(content));
+            case Outbox.Work.TellHeld(var content) -> link.send(uploads.held(content, peerScopes.apply(content)));
             case Outbox.Work.Serve(ServeJob job) -> serve(peer.get(), job);
             case Outbox.Work.Finish _ -> link.finish();
         }
     }
 
     private void serve(PeerName peer, ServeJob job) throws IOException, InterruptedException {
-        Uploads.Answer answer = uploads.answer(peer, job, uploadBuffer, link.frameBytes());
+        Uploads.Answer answer =
+                uploads.answer(peer, peerScopes.apply(job.content()), job, uploadBuffer, link.frameBytes());
         lock.lock();
         try {
             if (!outbox.isWanted(job)) return; // withdrawn while it was read

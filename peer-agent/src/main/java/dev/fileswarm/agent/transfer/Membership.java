@@ -12,4 +12,9 @@ import java.util.function.Supplier;
  * @param credential the newest credential of this peer; the tracker renews it
  */
 public record Membership(
-        String trackerId, PeerName name, PeerKey key, PeerKey clusterKey, Supplier<String> credential) {}
+        String trackerId,
+        PeerName name,
+        PeerKey key,
+        PeerKey clusterKey,
+        Supplier<String> credential,
+        OwnGrants grants) {}

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerAddress;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.session.Action;
 import dev.fileswarm.agent.session.HelloCheck;
 import dev.fileswarm.agent.session.Session;
@@ -23,6 +24,7 @@ import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HashesRequest;
 import dev.fileswarm.agent.wire.Hello;
 import dev.fileswarm.agent.wire.LaneOffer;
+import dev.fileswarm.agent.wire.PresentGrant;
 import dev.fileswarm.agent.wire.PrivateText;
 import dev.fileswarm.agent.wire.Request;
 import dev.fileswarm.agent.wire.Suggest;
@@ -53,6 +55,7 @@ final class PeerConnection implements Leading.Led {
     private final LinkWriter writer;
     private final Uploads uploads;
     private final LinkCompression compression;
+    private final LinkGrants grants;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Session session; // guarded by lock
@@ -94,6 +97,7 @@ final class PeerConnection implements Leading.Led {
             Lanes lanes,
             Hello ours,
             HelloCheck check,
+            LinkGrants grants,
             Uploads uploads,
             Owner owner,
             PoolSettings settings,
@@ -102,10 +106,11 @@ final class PeerConnection implements Leading.Led {
         this.clock = clock;
         this.settings = settings;
         this.owner = owner;
+        this.grants = grants;
         this.idleSinceNanos = clock.nanos();
         this.session = new Session(ours, check, settings.times(), clock.nanos());
         this.compression = new LinkCompression(settings.compression(), clock);
-        this.writer = new LinkWriter(link, lock, outbox, uploads, compression, this::served, clock);
+        this.writer = new LinkWriter(link, lock, outbox, uploads, grants::scopeOf, compression, this::served, clock);
         this.uploads = uploads;
         this.followers = new Followers(lock);
         this.deliveries = new Deliveries(this, owner, followers);
@@ -155,6 +160,7 @@ final class PeerConnection implements Leading.Led {
                 if (followers.put(content, new Following(follower, choice))) {
                     queue(session.unfollow(content, Follow.Wish.DONE)); // whoever followed before does no more
                 }
+                presentGrant(content, follower.scope());
                 queue(session.follow(content));
                 // agreed on while the peer tells what it holds, so that the first requests need not wait for it
                 if (choice == TransportChoice.UDP) lane.bringAbout();
@@ -329,6 +335,7 @@ final class PeerConnection implements Leading.Led {
         run(() -> {
             if (session.isClosed() || followers.of(content).isPresent()) return List.of();
             followers.put(content, new Following(ear, TransportChoice.TCP));
+            presentGrant(content, ear.scope());
             return session.follow(content);
         });
     }
@@ -357,6 +364,33 @@ final class PeerConnection implements Leading.Led {
             if (session.isFollowedByThem(content)) outbox.news().addHeld(content);
             return List.of();
         });
+    }
+
+    @Override
+    public Scope scopeOf(ContentId content) {
+        return grants.scopeOf(content);
+    }
+
+    /** Called by the reader before it takes the next frame. */
+    void takeGrant(PresentGrant presented) {
+        grants.take(presented);
+        tellHeld(presented.content());
+    }
+
+    /** Presents this agent's new grant for a scope. */
+    void renewGrant(Scope scope) {
+        run(() -> {
+            followers.inScope(scope).forEach(content -> presentGrant(content, scope));
+            return List.of();
+        });
+    }
+
+    LinkGrants grants() {
+        return grants;
+    }
+
+    private void presentGrant(ContentId content, Scope scope) {
+        if (session.isOpen()) grants.own(content, scope).ifPresent(this::send);
     }
 
     /** Time has passed. */
@@ -548,8 +582,15 @@ final class PeerConnection implements Leading.Led {
         @Override
         public RunningLane start(Lane started) {
             Outbox laneOutbox = new Outbox();
-            LinkWriter laneWriter =
-                    new LinkWriter(started, lock, laneOutbox, uploads, compression, PeerConnection.this::served, clock);
+            LinkWriter laneWriter = new LinkWriter(
+                    started,
+                    lock,
+                    laneOutbox,
+                    uploads,
+                    grants::scopeOf,
+                    compression,
+                    PeerConnection.this::served,
+                    clock);
             new LaneThreads(started, link.remoteAddress().toString(), this).start(laneWriter, () -> name);
             return new RunningLane(started, laneOutbox, laneWriter);
         }

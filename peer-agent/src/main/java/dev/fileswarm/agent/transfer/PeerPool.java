@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerAddress;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.session.HelloCheck;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.time.Timers;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +48,7 @@ public final class PeerPool implements AutoCloseable {
 
     private final UploadLedger ledger;
     private final Leading leading;
-    private final Function<ContentId, ContentSource> sources;
+    private final ContentSources sources;
     private final Uploads uploads;
     private final LinkTable table;
     private final Dialling dialling;
@@ -69,7 +69,7 @@ public final class PeerPool implements AutoCloseable {
     public PeerPool(
             Membership membership,
             Predicate<PeerName> isBlocked,
-            Function<ContentId, ContentSource> sources,
+            ContentSources sources,
             Dialer dialer,
             Lanes lanes,
             PoolListener listener,
@@ -158,17 +158,31 @@ public final class PeerPool implements AutoCloseable {
     }
 
     /** A chunk was verified here: tells the peers that follow the content. */
-    public void chunkVerified(ContentId content, ChunkIndex chunk) {
+    public void chunkVerified(ContentId content, Scope scope, ChunkIndex chunk) {
         List<PeerConnection> all = table.all();
         long pauseNanos = NewsPause.nanos(all.size());
         boolean isCommon = NewsPause.isHeardByAll(all.size())
                 && all.stream().anyMatch(connection -> connection.hasFetched(content, chunk));
-        for (PeerConnection connection : all) connection.tellHeldMore(content, chunk, isCommon, pauseNanos);
+        for (PeerConnection connection : all) {
+            if (scope.supplies(connection.scopeOf(content)))
+                connection.tellHeldMore(content, chunk, isCommon, pauseNanos);
+        }
     }
 
     /** What is held of a content changed otherwise, or shrank: tells the peers that follow it. */
     public void holdingChanged(ContentId content) {
         table.all().forEach(connection -> connection.tellHeld(content));
+    }
+
+    /** This agent's grant for a scope was renewed or revoked: applies that to the open links. */
+    public void grantChanged(Scope scope) {
+        for (PeerConnection connection : table.all()) {
+            connection.renewGrant(scope);
+            for (ContentId content : connection.grants().presentedFor(scope)) {
+                if (!connection.scopeOf(content).isPrivate()) leading.unfollowed(connection, content);
+                connection.tellHeld(content);
+            }
+        }
     }
 
     /** The block list changed: ends the links to those who are on it now. Nobody is told of a block by that. */
@@ -206,8 +220,9 @@ public final class PeerPool implements AutoCloseable {
     private PeerConnection start(Link link, PeerName expected, Opening opening) {
         HelloCheck check = hello -> judge.check(hello, link.remoteKey(), expected)
                 .or(() -> table.checkPlace(hello.name(), link.isDialled()));
+        LinkGrants grants = new LinkGrants(membership, link.remoteKey(), clock);
         PeerConnection connection = new PeerConnection(
-                link, lanes, hello(), check, uploads, new ConnectionOwner(opening, link), settings, clock);
+                link, lanes, hello(), check, grants, uploads, new ConnectionOwner(opening, link), settings, clock);
         connections.put(connection, opening);
         connection.start();
         if (isClosed) connection.close(CloseReason.SHUTTING_DOWN, "this peer is shutting down");
@@ -280,7 +295,7 @@ public final class PeerPool implements AutoCloseable {
 
         @Override
         public void followed(PeerConnection connection, ContentId content) {
-            ContentSource source = sources.apply(content);
+            ContentSource source = sources.find(content, connection.scopeOf(content));
             if (source != null && source.held().isComplete()) leading.followed(connection, content);
             listener.followed(connection, content);
         }
@@ -294,7 +309,8 @@ public final class PeerPool implements AutoCloseable {
         public void unfollowed(PeerConnection connection, ContentId content, Follow.Wish why) {
             leading.unfollowed(connection, content);
             ledger.unfollowed(connection.name(), content, why);
-            if (why == Follow.Wish.BAD_DATA) uploads.doubted(connection.name(), content);
+            if (why == Follow.Wish.BAD_DATA) uploads.doubted(connection.name(), content, connection.scopeOf(content));
+            connection.grants().forget(content);
         }
 
         @Override

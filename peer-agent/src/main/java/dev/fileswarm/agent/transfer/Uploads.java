@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.transport.Lane;
 import dev.fileswarm.agent.wire.Blocks;
 import dev.fileswarm.agent.wire.Busy;
@@ -17,7 +18,6 @@ import dev.fileswarm.agent.wire.RefuseReason;
 import dev.fileswarm.agent.wire.Request;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class Uploads {
     private static final Logger log = LoggerFactory.getLogger(Uploads.class);
 
-    private final Function<ContentId, ContentSource> sources;
+    private final ContentSources sources;
     private final Predicate<PeerName> isBlocked;
     private final UploadGate gate;
     private final UploadLedger ledger;
@@ -39,11 +39,7 @@ final class Uploads {
     record Answer(Frame frame, boolean isLast) {}
 
     /** @param sources returns null for a content that is not shared */
-    Uploads(
-            Function<ContentId, ContentSource> sources,
-            Predicate<PeerName> isBlocked,
-            UploadGate gate,
-            UploadLedger ledger) {
+    Uploads(ContentSources sources, Predicate<PeerName> isBlocked, UploadGate gate, UploadLedger ledger) {
         this.sources = sources;
         this.isBlocked = isBlocked;
         this.gate = gate;
@@ -59,8 +55,8 @@ final class Uploads {
     }
 
     /** All that is held of a content now. */
-    Have held(ContentId content) {
-        ContentSource source = sources.apply(content);
+    Have held(ContentId content, Scope scope) {
+        ContentSource source = sources.find(content, scope);
         return new Have(content, source == null ? ChunkSet.none(content.layout().chunkCount()) : source.held());
     }
 
@@ -70,15 +66,17 @@ final class Uploads {
      * @param buffer for the blocks' bytes; used until the frame is sent
      * @param frameBytes the data that the frame had better not have more of
      */
-    Answer answer(PeerName peer, ServeJob job, ByteBuffer buffer, int frameBytes) throws InterruptedException {
-        Answer answer = find(peer, job, buffer, frameBytes);
+    Answer answer(PeerName peer, Scope scope, ServeJob job, ByteBuffer buffer, int frameBytes)
+            throws InterruptedException {
+        Answer answer = find(peer, scope, job, buffer, frameBytes);
         if (answer.frame() instanceof Refuse refused) ledger.refused(peer, job.content(), refused.reason());
         return answer;
     }
 
-    private Answer find(PeerName peer, ServeJob job, ByteBuffer buffer, int frameBytes) throws InterruptedException {
+    private Answer find(PeerName peer, Scope scope, ServeJob job, ByteBuffer buffer, int frameBytes)
+            throws InterruptedException {
         if (isBlocked.test(peer)) return refuse(job, RefuseReason.BLOCKED, "blocked here");
-        ContentSource source = sources.apply(job.content());
+        ContentSource source = sources.find(job.content(), scope);
         if (source == null) return refuse(job, RefuseReason.UNKNOWN_CONTENT, "not shared here");
         if (!gate.beginRead(job)) return new Answer(busy(job), true);
         try {
@@ -110,9 +108,9 @@ final class Uploads {
     }
 
     /** Somebody says that what came from here was bad: whoever holds the content has a look at it. */
-    void doubted(PeerName peer, ContentId content) {
+    void doubted(PeerName peer, ContentId content, Scope scope) {
         log.info("{} says that what it got of {} was bad", peer, content.shortForm());
-        ContentSource source = sources.apply(content);
+        ContentSource source = sources.find(content, scope);
         if (source != null) source.doubted();
     }
 

@@ -22,4 +22,5 @@ public sealed interface Frame
                 LaneEnd,
                 LaneRequest,
                 AcceptCompression,
-                CompressedBlocks {}
+                CompressedBlocks,
+                PresentGrant {}

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.wire;
 
+import dev.fileswarm.agent.model.Grant;
 import java.nio.ByteBuffer;
 
 /**
@@ -44,6 +45,7 @@ public final class FrameCodec {
             case Have have -> SMALL_FRAME_BYTES + Math.ceilDiv(have.held().chunkCount(), 8);
             case Hello _ -> MAX_HELLO_BYTES;
             case Refuse _, Goodbye _ -> SMALL_FRAME_BYTES + Refuse.MAX_WHY_BYTES;
+            case PresentGrant _ -> SMALL_FRAME_BYTES + Grant.MAX_TEXT_BYTES;
             case PrivateText _ -> SMALL_FRAME_BYTES + PrivateText.MAX_TEXT_BYTES;
             case Follow _,
                     HashesRequest _,

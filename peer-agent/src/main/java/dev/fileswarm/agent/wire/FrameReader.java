@@ -6,6 +6,7 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Credential;
 import dev.fileswarm.agent.model.Digest;
+import dev.fileswarm.agent.model.Grant;
 import dev.fileswarm.agent.model.PeerName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ final class FrameReader {
             case LANE_END -> new LaneEnd(body.index("number"));
             case LANE_REQUEST -> new LaneRequest(request());
             case SUGGEST -> suggest();
+            case GRANT -> new PresentGrant(body.content(), body.text("grant", Grant.MAX_TEXT_BYTES));
             case ACCEPT_COMPRESSION -> new AcceptCompression(body.u8("codecs"));
             case COMPRESSED_BLOCKS ->
                 new CompressedBlocks(body.number(), body.index("first block"), body.index("size"), body.rest());

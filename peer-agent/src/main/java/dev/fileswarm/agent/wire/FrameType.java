@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.wire;
 
 import dev.fileswarm.agent.model.Digest;
+import dev.fileswarm.agent.model.Grant;
 
 /** The kinds of frames with their code, and the bounds of their length (type and body) which are checked first. */
 enum FrameType {
@@ -24,7 +25,8 @@ enum FrameType {
     LANE_REQUEST(0x12, 1 + 4 + FrameType.CONTENT + 4 + 4 + 4),
     SUGGEST(0x80, 1 + FrameType.CONTENT + 2, 1 + FrameType.CONTENT + 2 + 4 * Suggest.MAX_CHUNKS),
     ACCEPT_COMPRESSION(0x81, 1 + 1),
-    COMPRESSED_BLOCKS(0x82, 1 + 12 + 1, 1 + 12 + Blocks.MAX_DATA_BYTES - 1);
+    COMPRESSED_BLOCKS(0x82, 1 + 12 + 1, 1 + 12 + Blocks.MAX_DATA_BYTES - 1),
+    GRANT(0x83, 1 + FrameType.CONTENT + 2, 1 + FrameType.CONTENT + 2 + Grant.MAX_TEXT_BYTES);
 
     /** Bytes of a content id. */
     static final int CONTENT = Digest.BYTES + 8 + 1 + 8;

@@ -57,6 +57,10 @@ final class FrameWriter {
             }
             case AcceptCompression accept ->
                 type(FrameType.ACCEPT_COMPRESSION).out.put((byte) accept.codecs());
+            case PresentGrant presented -> {
+                type(FrameType.GRANT).content(presented.content());
+                text(presented.grant());
+            }
             case Cancel cancel -> type(FrameType.CANCEL).out.putInt(cancel.request());
             case Busy busy -> type(FrameType.BUSY).out.putInt(busy.request()).putInt(busy.retryAfterMillis());
             case Refuse refuse -> {

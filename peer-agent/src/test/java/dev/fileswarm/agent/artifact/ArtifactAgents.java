@@ -59,7 +59,15 @@ final class ArtifactAgents {
                 .token());
         Catalogue catalogue = Catalogue.open(homes.resolve(home));
         opened.add(catalogue);
-        return new Artifacts(client, FakeTracker.TRACKER_ID, self, signer, knownPeers(home), catalogue, Clock.system());
+        return new Artifacts(
+                client,
+                FakeTracker.TRACKER_ID,
+                self,
+                signer,
+                knownPeers(home),
+                catalogue,
+                new Grants(client.artifacts(), signer.key(), catalogue),
+                Clock.system());
     }
 
     TrackerClient client() {

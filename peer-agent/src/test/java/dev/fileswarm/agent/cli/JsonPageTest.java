@@ -126,6 +126,7 @@ class JsonPageTest {
             check(anna, "push", model.toString(), "--wait");
             check(anna, "writers", "model", "add", "ben");
             check(anna, "writers", "model");
+            check(anna, "readers", "model");
             check(anna, "untag", "model:beta");
             check(anna, "rm", "model:v1");
             try (StandInHub hub = new StandInHub()) {

@@ -114,6 +114,7 @@ class GatewayAccessTest {
                 null,
                 "https://files.example.org",
                 List.of(),
+                List.of(),
                 TestGateway.PATIENT);
         try (TestGateway gateway = new TestGateway(agents.agent("ben"), proxied)) {
             assertThat(gateway.get(FILE).statusCode()).isEqualTo(401);

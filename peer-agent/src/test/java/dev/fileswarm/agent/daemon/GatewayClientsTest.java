@@ -56,7 +56,8 @@ class GatewayClientsTest {
         InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
         return new TestGateway(
                 agents.agent(peer),
-                new GatewaySettings(loopback, 0, 64 << 20, false, null, url, List.of(), TestGateway.PATIENT));
+                new GatewaySettings(
+                        loopback, 0, 64 << 20, false, null, url, List.of(), List.of(), TestGateway.PATIENT));
     }
 
     private static String token(TestGateway gateway) throws Exception {

@@ -47,7 +47,8 @@ final class TestGateway implements AutoCloseable {
 
     static GatewaySettings settings(
             String bind, long cacheBytes, boolean isOpen, TlsFiles tls, GatewaySettings.Bounds bounds) {
-        return new GatewaySettings(InetAddress.ofLiteral(bind), 0, cacheBytes, isOpen, tls, null, List.of(), bounds);
+        return new GatewaySettings(
+                InetAddress.ofLiteral(bind), 0, cacheBytes, isOpen, tls, null, List.of(), List.of(), bounds);
     }
 
     static GatewaySettings.Bounds bounds(Duration firstByte, Duration stall) {

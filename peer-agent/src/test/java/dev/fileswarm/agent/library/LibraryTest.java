@@ -9,6 +9,7 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.store.PartFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,7 +40,7 @@ class LibraryTest {
         }
 
         @Override
-        public void verified(ContentId id, ChunkIndex chunk) {
+        public void verified(ContentId id, Scope scope, ChunkIndex chunk) {
             announced.add("verified " + chunk.value());
         }
 
@@ -61,7 +62,7 @@ class LibraryTest {
             BlockRun run = new BlockRun(SECOND, 0, 1);
             ByteBuffer read = ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES);
 
-            library.find(content.id()).orElseThrow().read(run, read);
+            library.find(content.id(), Scope.PUBLIC).orElseThrow().read(run, read);
             library.announceProgress(content.id(), one.held());
             first.close();
             second.close();
@@ -69,14 +70,14 @@ class LibraryTest {
             assertThat(read.flip()).isEqualTo(content.slice(run));
         }
         assertThat(announced).containsExactly("held [0]", "held [0, 1]", "progressed [0, 1]", "held [1]", "gone");
-        assertThat(library.find(content.id())).isEmpty();
+        assertThat(library.find(content.id(), Scope.PUBLIC)).isEmpty();
     }
 
     @Test
     void a_watcher_hears_of_its_content_until_it_leaves() {
         AtomicInteger changes = new AtomicInteger();
         try (Library.Registration _ = library.watch(content.id(), changes::incrementAndGet)) {
-            library.verified(content.id(), FIRST);
+            library.verified(content.id(), Scope.PUBLIC, FIRST);
             library.announce(content.id());
             library.announce(TestContent.standard(5).id());
         }

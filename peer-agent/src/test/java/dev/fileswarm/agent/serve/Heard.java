@@ -5,6 +5,7 @@ import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.SharedEntry;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class Heard implements SharedFilesListener, Library.Announcements {
     public void progressed(ContentId content, ChunkSet chunks) {}
 
     @Override
-    public void verified(ContentId content, ChunkIndex chunk) {}
+    public void verified(ContentId content, Scope scope, ChunkIndex chunk) {}
 
     @Override
     public void held(ContentId content, ChunkSet chunks) {

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.PartFile;
@@ -85,7 +86,8 @@ class SharedFilesTest {
         ContentSource source = find(content.id());
         assertThat(source.held().isComplete()).isTrue();
         requireServes(source);
-        assertThat(heard.library.find(TestContent.standard(5).id())).isEmpty();
+        assertThat(heard.library.find(TestContent.standard(5).id(), Scope.PUBLIC))
+                .isEmpty();
     }
 
     private void requireServes(ContentSource source) throws IOException {
@@ -141,7 +143,7 @@ class SharedFilesTest {
 
         assertThat(entry.content().toString()).endsWith("-300000-n7");
         assertThat(entry.sha1()).isPresent();
-        assertThat(heard.library.find(content.id())).isEmpty();
+        assertThat(heard.library.find(content.id(), Scope.PUBLIC)).isEmpty();
         assertThat(heard.take())
                 .hasSize(3)
                 .last()
@@ -158,7 +160,7 @@ class SharedFilesTest {
         assertThatThrownBy(() -> requireServes(source))
                 .isInstanceOf(FileChangedException.class)
                 .hasMessage("the file has changed since it was offered");
-        assertThat(heard.library.find(content.id())).isEmpty();
+        assertThat(heard.library.find(content.id(), Scope.PUBLIC)).isEmpty();
         assertThat(sharedFiles.list()).isEmpty();
         assertThat(heard.take())
                 .containsExactly(
@@ -244,7 +246,7 @@ class SharedFilesTest {
         ByteBuffer read = ByteBuffer.allocate(16_384);
         find(other.id()).read(new BlockRun(SECOND, 0, 1), read);
         assertThat(read.flip()).isEqualTo(other.slice(new BlockRun(SECOND, 0, 1)));
-        assertThat(heard.library.find(content.id())).isEmpty();
+        assertThat(heard.library.find(content.id(), Scope.PUBLIC)).isEmpty();
     }
 
     @Test
@@ -252,7 +254,7 @@ class SharedFilesTest {
     void a_file_whose_size_and_time_were_put_back_after_a_change_is_found_out_when_somebody_got_bad_bytes()
             throws Exception {
         SharedEntry entry = sharedFiles.add(file);
-        ContentSource source = heard.library.find(content.id()).orElseThrow();
+        ContentSource source = heard.library.find(content.id(), Scope.PUBLIC).orElseThrow();
         heard.take();
         FileTime time = Files.getLastModifiedTime(file);
         byte[] bytes = Files.readAllBytes(file);
@@ -339,7 +341,7 @@ class SharedFilesTest {
         SharedEntry entry = sharedFiles.add(file);
         moveAway();
         assertThat(sharedFiles.list()).isEmpty();
-        assertThat(heard.library.find(content.id())).isEmpty();
+        assertThat(heard.library.find(content.id(), Scope.PUBLIC)).isEmpty();
         close();
         open();
         sharedFiles.recheck();
@@ -507,12 +509,12 @@ class SharedFilesTest {
             heard.library.add(Hold.of(part));
             heard.library.withdraw(Hold.of(part));
         }
-        assertThat(heard.library.find(content.id())).isEmpty();
+        assertThat(heard.library.find(content.id(), Scope.PUBLIC)).isEmpty();
         assertThat(heard.take()).containsExactly("gone " + content.id().shortForm());
     }
 
     private ContentSource find(ContentId id) {
-        return heard.library.find(id).orElseThrow();
+        return heard.library.find(id, Scope.PUBLIC).orElseThrow();
     }
 
     @Test

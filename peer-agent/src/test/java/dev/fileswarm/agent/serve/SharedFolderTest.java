@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.hash.TestContent;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.store.Catalogue;
 import dev.fileswarm.agent.store.SharedEntry;
@@ -102,7 +103,7 @@ class SharedFolderTest {
             other.writeTo(file);
             heard.await("offered film.mkv " + other.id().shortForm());
             heard.await("withdrawn film.mkv " + content.id().shortForm());
-            assertThat(heard.library.find(content.id())).isEmpty();
+            assertThat(heard.library.find(content.id(), Scope.PUBLIC)).isEmpty();
             assertThat(shared).isNotNull();
         }
     }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.PeerAddress;
 import dev.fileswarm.agent.model.PeerKey;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transport.Lane;
 import dev.fileswarm.agent.transport.LaneFigures;
@@ -153,7 +154,9 @@ class ConnectionLaneTest {
         public RunningLane start(Lane started) {
             Outbox outbox = new Outbox();
             return new RunningLane(
-                    started, outbox, new LinkWriter(started, lock, outbox, null, null, job -> {}, Clock.system()));
+                    started,
+                    outbox,
+                    new LinkWriter(started, lock, outbox, null, _ -> Scope.PUBLIC, null, job -> {}, Clock.system()));
         }
 
         @Override

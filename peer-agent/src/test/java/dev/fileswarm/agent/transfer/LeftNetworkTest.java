@@ -45,7 +45,7 @@ class LeftNetworkTest {
         pool = new PeerPool(
                 cluster.membership("alice", identity),
                 name -> false,
-                content -> null,
+                (_, _) -> null,
                 transport,
                 Lanes.NONE,
                 events,

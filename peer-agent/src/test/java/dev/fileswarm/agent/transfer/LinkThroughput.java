@@ -160,9 +160,10 @@ final class LinkThroughput {
             ContentSource source,
             Timers timers) {
         return new PeerPool(
-                new Membership(TRACKER_ID, new PeerName(name), identity.key(), clusterKey, () -> credential),
+                new Membership(
+                        TRACKER_ID, new PeerName(name), identity.key(), clusterKey, () -> credential, OwnGrants.NONE),
                 _ -> false,
-                _ -> source,
+                (_, _) -> source,
                 new TcpTransport(identity, TcpSettings.standard(), timers, new Traffic(Clock.system())),
                 Lanes.NONE,
                 PoolListener.NONE,

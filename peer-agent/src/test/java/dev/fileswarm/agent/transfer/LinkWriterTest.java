@@ -6,6 +6,7 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerAddress;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transport.FrameChannel;
 import dev.fileswarm.agent.wire.Frame;
@@ -29,9 +30,9 @@ class LinkWriterTest {
     private final ReentrantLock lock = new ReentrantLock();
     private final Outbox outbox = new Outbox();
     private final UploadGate gate = new UploadGate(1, () -> 1, 1, Duration.ZERO, Duration.ZERO, Clock.system());
-    private final Uploads uploads = new Uploads(_ -> null, _ -> false, gate, null);
+    private final Uploads uploads = new Uploads((_, _) -> null, _ -> false, gate, null);
     private final LinkWriter writer =
-            new LinkWriter(new Recording(), lock, outbox, uploads, null, job -> {}, Clock.system());
+            new LinkWriter(new Recording(), lock, outbox, uploads, _ -> Scope.PUBLIC, null, job -> {}, Clock.system());
     private final Thread thread = Thread.ofVirtual().start(new FutureTask<Void>(() -> {
         writer.writeAll(() -> null);
         return null;

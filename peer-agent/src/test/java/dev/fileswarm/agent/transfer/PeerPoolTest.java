@@ -7,6 +7,7 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.wire.CloseReason;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -81,7 +82,7 @@ class PeerPoolTest {
         remote.follow(source.content(), follower);
         assertThat(follower.next()).isEqualTo("holds 2 of 4 chunks");
         source.gain(2);
-        bob.pool.chunkVerified(source.content(), new ChunkIndex(2));
+        bob.pool.chunkVerified(source.content(), Scope.PUBLIC, new ChunkIndex(2));
         assertThat(follower.next()).isEqualTo("holds more [2]");
         source.lose(1);
         bob.pool.holdingChanged(source.content());

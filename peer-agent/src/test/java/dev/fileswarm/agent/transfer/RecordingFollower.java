@@ -3,6 +3,7 @@ package dev.fileswarm.agent.transfer;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.RefuseReason;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +24,13 @@ final class RecordingFollower implements Follower {
     final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     final Queue<ChunkIndex> suggested = new ConcurrentLinkedQueue<>();
     final Map<Integer, ByteArrayOutputStream> data = new ConcurrentHashMap<>();
+
+    volatile Scope scope = Scope.PUBLIC;
+
+    @Override
+    public Scope scope() {
+        return scope;
+    }
 
     /** The next line, waited for. */
     String next() throws InterruptedException {

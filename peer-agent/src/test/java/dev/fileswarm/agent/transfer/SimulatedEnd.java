@@ -377,7 +377,11 @@ public final class SimulatedEnd implements Leading.Led {
                 case Action.TellRefused told ->
                     tell(told.content(), follower -> follower.refused(told.request(), told.reason(), told.why()));
                 case Action.Close close -> end(close);
-                case Action.TellPrivate _, Action.TakeLaneOffer _, Action.EndLane _, Action.TakeCompression _ -> {}
+                case Action.TellPrivate _,
+                        Action.TakeLaneOffer _,
+                        Action.EndLane _,
+                        Action.TakeCompression _,
+                        Action.TakeGrant _ -> {}
             }
         }
     }

@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.transfer;
 
+import dev.fileswarm.agent.model.Grant;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.transport.PeerIdentity;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,12 +35,27 @@ final class TestCluster {
                 name,
                 key.toString(),
                 Long.toString(expiresAt.getEpochSecond()));
+        return signed(payload);
+    }
+
+    Grant grant(Scope scope, PeerKey key, long epoch, Instant expiresAt) {
+        String payload =
+                "fileswarm-grant/1\n%s\n%s\n%d\n%d".formatted(scope.id(), key, epoch, expiresAt.getEpochSecond());
+        return Grant.verify(signed(payload), key()).orElseThrow();
+    }
+
+    private String signed(String payload) {
         byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
         return base64.encodeToString(bytes) + "." + base64.encodeToString(identity.sign(bytes));
     }
 
     Membership membership(String name, PeerIdentity peer) {
-        return new Membership(trackerId, new PeerName(name), peer.key(), key(), () -> credential(name, peer.key()));
+        return membership(name, peer, OwnGrants.NONE);
+    }
+
+    Membership membership(String name, PeerIdentity peer, OwnGrants grants) {
+        return new Membership(
+                trackerId, new PeerName(name), peer.key(), key(), () -> credential(name, peer.key()), grants);
     }
 }

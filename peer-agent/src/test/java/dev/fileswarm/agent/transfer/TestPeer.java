@@ -3,6 +3,7 @@ package dev.fileswarm.agent.transfer;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerAddress;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.time.Timers;
 import dev.fileswarm.agent.transport.Lanes;
@@ -29,6 +30,8 @@ final class TestPeer implements AutoCloseable {
     final Set<PeerName> blocked = ConcurrentHashMap.newKeySet();
     final Map<ContentId, ContentSource> sources = new ConcurrentHashMap<>();
     final RecordingPoolListener events = new RecordingPoolListener();
+
+    volatile Scope scope = Scope.PUBLIC;
     final PeerPool pool;
     final DatagramTransport lanes;
     final Traffic traffic = new Traffic(Clock.system());
@@ -105,7 +108,7 @@ final class TestPeer implements AutoCloseable {
         this.pool = new PeerPool(
                 membership,
                 blocked::contains,
-                sources::get,
+                (content, reader) -> scope.supplies(reader) ? sources.get(content) : null,
                 transport,
                 network.apply(lanes),
                 events,

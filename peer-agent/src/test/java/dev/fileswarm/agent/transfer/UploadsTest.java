@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.session.SessionTimes;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transport.PeerIdentity;
@@ -75,8 +76,8 @@ class UploadsTest {
     void linksTakeTurnsHoweverMuchOneOfThemAsks() throws Exception {
         HeldUpSource source = new HeldUpSource(3, MIB);
         UploadGate gate = new UploadGate(8, () -> 2, 1, LONG, Duration.ofSeconds(1), Clock.system());
-        Uploads uploads =
-                new Uploads(_ -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
+        Uploads uploads = new Uploads(
+                (_, _) -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
         Thread greedy = answerAll(uploads, source, "greedy", 20);
         Await.until(() -> source.readers.size() == 1);
         Thread modest = answerAll(uploads, source, "modest", 1);
@@ -91,8 +92,8 @@ class UploadsTest {
     void othersReadWhileTheHashesOfManyBlocksAreMade() throws Exception {
         HeldUpSource source = new HeldUpSource(3, MIB);
         UploadGate gate = new UploadGate(8, () -> 2, 1, LONG, Duration.ofSeconds(1), Clock.system());
-        Uploads uploads =
-                new Uploads(_ -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
+        Uploads uploads = new Uploads(
+                (_, _) -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
         HashesRequest many = new HashesRequest(
                 1, source.content(), HashesRequest.Level.BLOCKS, new ChunkIndex(0), 0, 2 * Request.MAX_BLOCKS);
         Thread curious = answerAll(uploads, "curious", List.of(new ServeJob.OfHashes(many)));
@@ -109,8 +110,8 @@ class UploadsTest {
     void hashesOfBlocksAreMadeForOnePeerAtATimeHoweverManyAsk() throws Exception {
         HeldUpSource source = new HeldUpSource(3, MIB);
         UploadGate gate = new UploadGate(8, () -> 2, 8, LONG, Duration.ofSeconds(1), Clock.system());
-        Uploads uploads =
-                new Uploads(_ -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
+        Uploads uploads = new Uploads(
+                (_, _) -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
         HashesRequest ofBlocks =
                 new HashesRequest(1, source.content(), HashesRequest.Level.BLOCKS, new ChunkIndex(0), 0, 16);
         List<Thread> curious = IntStream.range(0, 7)
@@ -284,7 +285,7 @@ class UploadsTest {
             ByteBuffer buffer = ByteBuffer.allocate(Blocks.MAX_DATA_BYTES);
             for (ServeJob job : jobs) {
                 try {
-                    uploads.answer(new PeerName(name), job, buffer, Integer.MAX_VALUE);
+                    uploads.answer(new PeerName(name), Scope.PUBLIC, job, buffer, Integer.MAX_VALUE);
                 } catch (InterruptedException e) {
                     throw new IllegalStateException(e);
                 }

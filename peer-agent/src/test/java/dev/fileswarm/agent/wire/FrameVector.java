@@ -110,6 +110,11 @@ record FrameVector(String name, Frame frame, byte[] bytes) {
                     "BLOCKS",
                     new Blocks(9, 15, ByteBuffer.wrap("hello".getBytes(StandardCharsets.US_ASCII))),
                     "0000000e08000000090000000f68656c6c6f"),
+            vector(
+                    "GRANT",
+                    new PresentGrant(TEN_BYTE_CHUNKS, "a.b"),
+                    "0000003783000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f000000000000005a010000"
+                            + "00000000000a0003612e62"),
             vector("ACCEPT_COMPRESSION", new AcceptCompression(AcceptCompression.ZSTD), "000000028101"),
             vector(
                     "COMPRESSED_BLOCKS",

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.gateway.TlsFiles;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -69,6 +71,12 @@ public final class GatewayOptions {
             description = "Serve this member's imports under their Hugging Face names (repeatable).")
     List<String> trust = new ArrayList<>();
 
+    @Option(
+            names = "--private",
+            paramLabel = "OWNER/NAME",
+            description = "Serve this private artifact to all of the gateway's clients (repeatable).")
+    List<String> privateArtifacts = new ArrayList<>();
+
     /** Returns the gateway that the settings ask every agent of the home to run; empty unless they give its port. */
     public static Optional<GatewaySettings> configured(Invocation invocation) {
         return invocation.config().text("gateway-port").map(_ -> new GatewayOptions().settings(invocation));
@@ -88,7 +96,13 @@ public final class GatewayOptions {
                 isOpen || config.flag("gateway-open"),
                 tls(invocation),
                 value("url", url, config).map(GatewayOptions::baseUrl).orElse(null),
-                trusted(config),
+                values("trust", trust, config)
+                        .map(GatewayOptions::member)
+                        .distinct()
+                        .toList(),
+                values("private", privateArtifacts, config)
+                        .map(GatewayOptions::artifact)
+                        .toList(),
                 GatewaySettings.Bounds.STANDARD);
     }
 
@@ -105,14 +119,21 @@ public final class GatewayOptions {
         return config.text(key).map(text -> new Value(text, config.locate(key), false));
     }
 
-    private List<PeerName> trusted(Config config) {
-        boolean isOption = !trust.isEmpty();
-        String key = "gateway-trust";
-        return (isOption ? trust : config.texts(key))
-                .stream()
-                        .map(name -> member(new Value(name, isOption ? "--trust" : config.locate(key), isOption)))
-                        .distinct()
-                        .toList();
+    private static Stream<Value> values(String name, List<String> options, Config config) {
+        if (!options.isEmpty()) return options.stream().map(text -> new Value(text, "--" + name, true));
+        String key = "gateway-" + name;
+        return config.texts(key).stream().map(text -> new Value(text, config.locate(key), false));
+    }
+
+    private static Reference artifact(Value value) {
+        CommandFailure invalid =
+                value.invalid("artifact", "write OWNER/NAME without a version or tag, such as anna/model");
+        if (!value.text().contains("/") || value.text().contains(":")) throw invalid;
+        try {
+            return Reference.parse(value.text());
+        } catch (IllegalArgumentException e) {
+            throw invalid;
+        }
     }
 
     private static PeerName member(Value value) {

@@ -41,6 +41,7 @@ public final class Config {
             "gateway-tls-key",
             "gateway-url",
             "gateway-trust",
+            "gateway-private",
             "bind",
             "limit-down",
             "limit-up",

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.store.Accepted;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transfer.Carried;
@@ -46,6 +47,7 @@ final class PeerLink implements Follower {
     private final PeerName name;
     private final RemotePeer remote;
     private final ContentId content;
+    private final Scope scope;
     private final Inbox inbox;
     private volatile Carried carriedAtEnd;
     private final Map<Integer, Long> askByRequest = new HashMap<>();
@@ -53,13 +55,19 @@ final class PeerLink implements Follower {
     private final WriteBehind behind;
     private final LinkMeter meter; // the owner thread's
 
-    PeerLink(PeerName name, RemotePeer remote, ContentId content, Inbox inbox, Clock clock) {
+    PeerLink(PeerName name, RemotePeer remote, ContentId content, Scope scope, Inbox inbox, Clock clock) {
         this.name = name;
         this.remote = remote;
+        this.scope = scope;
         this.content = content;
         this.inbox = inbox;
         this.behind = new WriteBehind("fileswarm-blocks-" + name, clock);
         this.meter = new LinkMeter(remote.datagrams(), clock.nanos());
+    }
+
+    @Override
+    public Scope scope() {
+        return scope;
     }
 
     PeerName name() {

@@ -32,9 +32,14 @@ final class JobStore {
     /** The number of finished jobs that are no longer listed. */
     private static final String DROPPED_KEY = "downloads-dropped";
 
+    /** A whole {@link PrivateEntry}. Earlier releases would serve the partial data of an ordinary entry to every machine. */
+    private static final String PRIVATE_KEY = "download-private/";
+
     private static final JsonMapper JSON = new JsonMapper();
 
     private final Catalogue catalogue;
+
+    private record PrivateEntry(StoredRequest request, DownloadEntry.State state) {}
 
     JobStore(Catalogue catalogue) {
         this.catalogue = catalogue;
@@ -45,17 +50,21 @@ final class JobStore {
         FetchRequest request = job.request().pausedAfter(null); // resuming fetches the rest
         FetchRequest plain = FetchRequest.whole(request.contentId(), request.folderPath(), request.fileName());
         Map<String, String> values = new HashMap<>();
-        if (!request.equals(plain))
+        boolean isPrivate = request.scopedContent().scope().isPrivate();
+        if (isPrivate)
+            values.put(
+                    key(PRIVATE_KEY, request),
+                    JSON.writeValueAsString(new PrivateEntry(StoredRequest.of(request), encode(job.state()))));
+        else if (!request.equals(plain))
             values.put(key(REQUEST_KEY, request), JSON.writeValueAsString(StoredRequest.of(request)));
         if (job.problem() != null) values.put(key(PROBLEM_KEY, request), job.problem());
         if (job.hasData()) values.put(key(DATA_KEY, request), request.content());
-        List<String> absent = Stream.of(REQUEST_KEY, PROBLEM_KEY, DATA_KEY)
-                .map(prefix -> key(prefix, request))
-                .filter(key -> !values.containsKey(key))
-                .toList();
+        List<String> absent =
+                keysOf(request).filter(key -> !values.containsKey(key)).toList();
         DownloadEntry entry =
                 new DownloadEntry(request.contentId(), request.folderPath(), request.fileName(), encode(job.state()));
-        catalogue.download(entry, values, absent);
+        if (isPrivate) catalogue.removeDownload(request.folderPath(), request.fileName(), values, absent);
+        else catalogue.download(entry, values, absent);
     }
 
     void saveHasData(FetchRequest request, boolean hasData) {
@@ -63,10 +72,11 @@ final class JobStore {
     }
 
     void delete(FetchRequest request) {
-        catalogue.removeDownload(request.folderPath(), request.fileName());
-        put(REQUEST_KEY, request, null);
-        put(PROBLEM_KEY, request, null);
-        put(DATA_KEY, request, null);
+        catalogue.removeDownload(
+                request.folderPath(),
+                request.fileName(),
+                Map.of(),
+                keysOf(request).toList());
     }
 
     long countDropped() {
@@ -82,13 +92,18 @@ final class JobStore {
     }
 
     List<JobRecord> loadAll() {
-        return catalogue.downloads().stream().map(this::load).toList();
+        Stream<JobRecord> privateJobs = catalogue.values(PRIVATE_KEY).values().stream()
+                .map(json -> JSON.readValue(json, PrivateEntry.class))
+                .map(entry -> load(entry.request().toRequest(), entry.state()));
+        return Stream.concat(
+                        catalogue.downloads().stream().map(entry -> load(loadRequest(entry), entry.state())),
+                        privateJobs)
+                .toList();
     }
 
-    private JobRecord load(DownloadEntry entry) {
-        FetchRequest request = loadRequest(entry);
-        String problem = entry.state() == DownloadEntry.State.PAUSED ? get(PROBLEM_KEY, request) : null;
-        JobState state = switch (entry.state()) {
+    private JobRecord load(FetchRequest request, DownloadEntry.State stored) {
+        String problem = stored == DownloadEntry.State.PAUSED ? get(PROBLEM_KEY, request) : null;
+        JobState state = switch (stored) {
             case RUNNING -> JobState.QUEUED;
             case PAUSED -> problem == null ? JobState.PAUSED : JobState.FAILED;
             case PARTIAL -> JobState.PARTIAL;
@@ -132,5 +147,9 @@ final class JobStore {
 
     private static String key(String prefix, FetchRequest request) {
         return prefix + request.folder() + "\0" + request.fileName();
+    }
+
+    private static Stream<String> keysOf(FetchRequest request) {
+        return Stream.of(REQUEST_KEY, PRIVATE_KEY, PROBLEM_KEY, DATA_KEY).map(prefix -> key(prefix, request));
     }
 }

@@ -57,7 +57,7 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     @Override
     public void verified(ChunkIndex chunk) {
         hasNewChunks.set(true);
-        library.verified(part.content(), chunk);
+        library.verified(part.content(), part.scope(), chunk);
     }
 
     @Override

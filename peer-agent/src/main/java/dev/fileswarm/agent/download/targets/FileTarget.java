@@ -14,6 +14,7 @@ import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.Permissions;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.store.Umask;
+import dev.fileswarm.agent.tree.share.HeldTrees;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.Optional;
@@ -29,11 +30,13 @@ final class FileTarget implements JobTarget {
     private final FetchRequest request;
     private final UnfinishedFiles unfinished;
     private final Transfers transfers;
+    private final HeldTrees heldTrees;
 
-    FileTarget(FetchRequest request, UnfinishedFiles unfinished, Transfers transfers) {
+    FileTarget(FetchRequest request, JobTargets targets) {
         this.request = request;
-        this.unfinished = unfinished;
-        this.transfers = transfers;
+        this.unfinished = targets.unfinished();
+        this.transfers = targets.transfers();
+        this.heldTrees = targets.heldTrees();
     }
 
     @Override
@@ -44,6 +47,7 @@ final class FileTarget implements JobTarget {
     @Override
     public JobResult download(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
+        heldTrees.requireNoPrivateBase(request);
         try (ContentQueue.Turn _ = transfers.reserve(request, job, listener)) {
             FreeTarget.require(request);
             Optional<JobResult> adopted = adoptInsteadOfReplacing(job, listener);

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.download.targets;
 
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.FetchRequest;
@@ -51,18 +51,18 @@ public final class FormerFiles {
     }
 
     private static String entryOf(FetchRequest request) {
-        return (request instanceof FetchRequest.Tree ? TREE : "") + request.content();
+        return (request instanceof FetchRequest.Tree ? TREE : "") + request.scopedContent();
     }
 
     private void delete(String entry, FetchRequest next, AgentListener listener) {
         boolean isTree = entry.startsWith(TREE);
-        ContentId content = ContentId.parse(isTree ? entry.substring(TREE.length()) : entry);
+        ScopedContent content = ScopedContent.parse(isTree ? entry.substring(TREE.length()) : entry);
         UnfinishedFiles.Key former = new UnfinishedFiles.Key(next.folderPath(), next.fileName(), content, isTree);
         try {
             if (!former.left().exists()) return;
             unfinished.giveUp(former, true);
             listener.on(new AgentEvent.Note("deleted an earlier, unfinished download of " + next.fileName() + " ("
-                    + content.shortForm() + ")"));
+                    + content.id().shortForm() + ")"));
         } catch (StoreException e) {
             log.warn("cannot delete an earlier, unfinished download of {}: {}", next.fileName(), e.getMessage());
         }

@@ -20,9 +20,7 @@ public record JobTargets(
 
     /** Returns the target of a valid request, without touching the disk. */
     public JobTarget of(FetchRequest request) {
-        return request instanceof FetchRequest.Tree tree
-                ? new TreeTarget(tree, this)
-                : new FileTarget(request, unfinished, transfers);
+        return request instanceof FetchRequest.Tree tree ? new TreeTarget(tree, this) : new FileTarget(request, this);
     }
 
     /**

@@ -27,7 +27,7 @@ record OwnChunks(Library library) {
 
     /** Leaves what cannot be read, or has changed, to be fetched from peers. */
     void copy(ChunkSet wanted, PartFile part, AgentListener listener) throws IOException, InterruptedException {
-        ContentSource own = library.find(part.content()).orElse(null);
+        ContentSource own = library.find(part.content(), part.scope()).orElse(null);
         if (own == null) return;
         ChunkSet chunks = own.held().copy();
         chunks.removeAll(part.held());
@@ -52,7 +52,7 @@ record OwnChunks(Library library) {
     /** Returns whether the part file has its manifest, or could get it from the library. */
     boolean provideManifest(PartFile part) throws StoreException {
         if (part.manifest().isPresent()) return true;
-        ContentSource own = library.find(part.content()).orElse(null);
+        ContentSource own = library.find(part.content(), part.scope()).orElse(null);
         if (own == null || own.held().isEmpty()) return false;
         try {
             byte[] hashes = own.chunkHashes(0, part.content().layout().chunkCount());

@@ -29,10 +29,10 @@ record StagingOpener(
         return PartFile.open(
                 request.folderPath(),
                 request.fileName(),
-                request.contentId(),
+                request.scopedContent(),
                 checking,
                 path -> StagedTree.open(
-                        path, request.target(), indexes.fileOf(selection.id()), selection, untouched, heartbeat));
+                        path, request.target(), indexes.fileOf(request.tree()), selection, untouched, heartbeat));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
+import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -11,6 +12,7 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.store.PartFile;
+import dev.fileswarm.agent.store.Umask;
 import dev.fileswarm.agent.tree.InvalidIndexException;
 import dev.fileswarm.agent.tree.TarOutput;
 import dev.fileswarm.agent.tree.TreeIndex;
@@ -105,7 +107,7 @@ public final class StreamDownloads {
         Path folder = Files.createTempDirectory(Files.createDirectories(buffers), "stream");
         try (ContentQueue.Turn _ =
                 transfers.reserve(plan.content(), purpose, request.options(), JobControl.NONE, listener)) {
-            PartFile part = PartFile.open(folder, "stream", plan.content());
+            PartFile part = PartFile.open(folder, "stream", request.scopedContent(), HashProgress.NONE, Umask.NONE);
             try {
                 AgentListener counting = files == null ? listener : files.addTo(listener, part);
                 return FetchReports.of(

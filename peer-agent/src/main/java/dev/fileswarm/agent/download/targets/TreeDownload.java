@@ -3,6 +3,7 @@ package dev.fileswarm.agent.download.targets;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -53,6 +54,11 @@ record TreeDownload(
         } catch (IllegalArgumentException e) {
             throw new AgentException(ErrorCode.BAD_CONTENT_ID, String.valueOf(e.getMessage()), "copy the whole id");
         }
+    }
+
+    /** One of the tree's contents, in the tree's scope. */
+    ScopedContent scoped(ContentId content) {
+        return new ScopedContent(content, tree.scope());
     }
 
     TreeId id() {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.download.engine.DownloadTarget;
+import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ContentId;
@@ -9,9 +10,10 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
-import dev.fileswarm.agent.tree.TreeId;
+import dev.fileswarm.agent.store.Umask;
 import dev.fileswarm.agent.tree.share.IndexCache;
 import dev.fileswarm.agent.tree.share.MetadataSource;
 import java.io.IOException;
@@ -43,8 +45,8 @@ public final class TreeIndexes {
     }
 
     /** Where the index is once it has been fetched. */
-    Path fileOf(TreeId id) {
-        return cache.fileOf(id);
+    Path fileOf(TreeRequest version) {
+        return cache.fileOf(version);
     }
 
     /** Fetches and validates the index of a version, and returns its path. */
@@ -52,7 +54,7 @@ public final class TreeIndexes {
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(version, options);
         open(download, listener).close();
-        return fileOf(download.id());
+        return fileOf(download.tree());
     }
 
     /** Opens the index, which is fetched unless it is cached. */
@@ -75,7 +77,10 @@ public final class TreeIndexes {
     /** Where the cut list of a version is once it has been fetched; null if the version names no plausible one. */
     @Nullable
     Path cutListOf(TreeDownload download) {
-        return download.cutList().map(cache::fileOfCutList).orElse(null);
+        return download.cutList()
+                .map(download::scoped)
+                .map(cache::fileOfCutList)
+                .orElse(null);
     }
 
     /**
@@ -88,7 +93,7 @@ public final class TreeIndexes {
             throws IOException, InterruptedException {
         ContentId content = download.cutList().orElse(null);
         if (content == null) return Optional.empty();
-        Path file = cache.fileOfCutList(content);
+        Path file = cache.fileOfCutList(download.scoped(content));
         long timeoutSeconds = isNeeded ? NEEDED_CUT_LIST_TIMEOUT_SECONDS : SPARE_CUT_LIST_TIMEOUT_SECONDS;
         FetchOptions options = FetchOptions.of(
                 download.options().from(), timeoutSeconds, download.options().transport());
@@ -123,7 +128,9 @@ public final class TreeIndexes {
             try (PartFile part = PartFile.open(
                             Objects.requireNonNull(file.getParent()),
                             file.getFileName().toString(),
-                            content);
+                            download.scoped(content),
+                            HashProgress.NONE,
+                            Umask.NONE);
                     Library.Registration _ = transfers.library().serve(Hold.of(part))) {
                 return transfers
                         .run(Plans.of(options, content), part, new DownloadTarget.ToFile(true), control, progress)

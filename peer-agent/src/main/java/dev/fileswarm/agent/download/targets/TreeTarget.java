@@ -78,6 +78,7 @@ final class TreeTarget implements JobTarget {
             throws AgentException, IOException, InterruptedException {
         TreeDownload download = TreeDownload.of(request);
         requireAvailable();
+        heldTrees.requireNoPrivateBase(request);
         try (IndexCache.Lease lease = indexes.open(download, job, listener, metadataWireBytes::addAndGet);
                 ContentQueue.Turn _ = transfers.reserve(request, job, listener);
                 TreeUpdate update =
@@ -89,7 +90,7 @@ final class TreeTarget implements JobTarget {
                     download.tree(),
                     request.target(),
                     index,
-                    indexes.fileOf(download.id()),
+                    indexes.fileOf(download.tree()),
                     indexes.cutListOf(download),
                     update.needed());
             JobResult result = update.isUpToDate()
@@ -156,12 +157,13 @@ final class TreeTarget implements JobTarget {
         try {
             long foundBytes = part.receivedBytes();
             job.opened(foundBytes);
-            served.add(
-                    transfers.library().serve(new MetadataSource(download.id().index(), arrival.indexFile()).hold()));
+            served.add(transfers
+                    .library()
+                    .serve(new MetadataSource(download.id().index(), arrival.indexFile()).hold(part.scope())));
             ReuseMap local = update.findLocalData(isNeeded -> {
                 Optional<MetadataSource> cutList =
                         indexes.fetchCutList(download, isNeeded, job, listener, metadataWireBytes::addAndGet);
-                cutList.map(MetadataSource::hold)
+                cutList.map(source -> source.hold(part.scope()))
                         .map(transfers.library()::serve)
                         .ifPresent(served::add);
                 return cutList.map(MetadataSource::file);

@@ -163,7 +163,8 @@ final class TreeUpdate implements AutoCloseable {
     ReuseMap findLocalData(CutListFetch cutList) throws IOException, InterruptedException {
 
         ReuseSearch search = new ReuseSearch(index, untouched().written(download.filter()), kept(), progress);
-        List<LeasedCopy> held = heldTrees.likeliestFor(download.tree().artifact());
+        List<LeasedCopy> held = heldTrees.likeliestFor(
+                download.tree().artifact(), download.tree().scope());
         leases.addAll(held);
         held.forEach(search::findEqualFilesIn);
         if (plan != null) {

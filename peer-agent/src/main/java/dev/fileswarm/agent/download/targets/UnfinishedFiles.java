@@ -2,7 +2,7 @@ package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.library.Library;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -42,17 +42,17 @@ public final class UnfinishedFiles implements AutoCloseable {
     private boolean isClosed; // guarded by this
 
     /** Identifies the partial data of a download. */
-    record Key(Path folder, String name, ContentId content, boolean isTree) {
+    record Key(Path folder, String name, ScopedContent content, boolean isTree) {
         static Key of(FetchRequest request) {
             return new Key(
                     request.folderPath(),
                     request.fileName(),
-                    request.contentId(),
+                    request.scopedContent(),
                     request instanceof FetchRequest.Tree);
         }
 
         LeftFile left() throws StoreException {
-            return isTree ? LeftFile.ofTree(folder, name, content) : LeftFile.of(folder, name, content);
+            return isTree ? LeftFile.ofTree(folder, name, content) : LeftFile.of(folder, name, content.id());
         }
     }
 

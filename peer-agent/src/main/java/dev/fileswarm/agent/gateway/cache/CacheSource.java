@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 record CacheSource(ChunkCache cache, ContentFolder files) implements ContentSource {
     @Override
     public ContentId content() {
-        return files.content();
+        return files.content().id();
     }
 
     @Override
     public ChunkSet held() {
-        return cache.stored(content());
+        return cache.stored(files.content());
     }
 
     @Override
@@ -44,10 +44,10 @@ record CacheSource(ChunkCache cache, ContentFolder files) implements ContentSour
 
     @Override
     public void doubted() {
-        cache.doubt(content());
+        cache.doubt(files.content());
     }
 
     private ChunkCache.Pin pin(ChunkIndex chunk) throws ChunkWithdrawnException {
-        return cache.pinIfStored(content(), chunk).orElseThrow(ChunkWithdrawnException::new);
+        return cache.pinIfStored(files.content(), chunk).orElseThrow(ChunkWithdrawnException::new);
     }
 }

@@ -5,9 +5,10 @@ import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
+import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.selection.Demand;
 import dev.fileswarm.agent.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.transfer.ContentSource;
@@ -51,7 +52,7 @@ final class ChunkCache {
     private final CacheLimit limit;
 
     @GuardedBy("this")
-    private final Map<ContentId, Entry> entries = new HashMap<>();
+    private final Map<ScopedContent, Entry> entries = new HashMap<>();
 
     /** The stored chunks without a pin, least recently used first. */
     @GuardedBy("this")
@@ -61,7 +62,7 @@ final class ChunkCache {
     private final Set<Slot> unrecordedUses = new HashSet<>();
 
     @GuardedBy("this")
-    private final Set<ContentId> unannounced = new HashSet<>();
+    private final Set<ScopedContent> unannounced = new HashSet<>();
 
     @GuardedBy("this")
     private long capacityBytes;
@@ -118,13 +119,13 @@ final class ChunkCache {
         return usedBytes;
     }
 
-    synchronized ChunkSet stored(ContentId content) {
+    synchronized ChunkSet stored(ScopedContent content) {
         Entry entry = entries.get(content);
         return entry == null ? ChunkSet.none(content.layout().chunkCount()) : entry.stored.copy();
     }
 
     /** Pins a chunk that is needed now. If all other chunks are pinned too, the cache exceeds its size until a pin is closed. */
-    synchronized Pin pin(ContentId content, ChunkIndex chunk) {
+    synchronized Pin pin(ScopedContent content, ChunkIndex chunk) {
         Slot slot = slotOf(entryOf(content), chunk);
         if (slot.pins++ == 0) {
             pinnedBytes += slot.sizeBytes;
@@ -139,26 +140,26 @@ final class ChunkCache {
     }
 
     /** Pins a chunk for read-ahead, unless pins would then take more than three quarters of the cache. */
-    synchronized Optional<Pin> pinIfRoom(ContentId content, ChunkIndex chunk) {
+    synchronized Optional<Pin> pinIfRoom(ScopedContent content, ChunkIndex chunk) {
         return hasRoomToPin(content, chunk) ? Optional.of(pin(content, chunk)) : Optional.empty();
     }
 
-    synchronized Optional<Pin> pinIfStoredAndRoom(ContentId content, ChunkIndex chunk) {
+    synchronized Optional<Pin> pinIfStoredAndRoom(ScopedContent content, ChunkIndex chunk) {
         return hasRoomToPin(content, chunk) ? pinIfStored(content, chunk) : Optional.empty();
     }
 
     @GuardedBy("this")
-    private boolean hasRoomToPin(ContentId content, ChunkIndex chunk) {
+    private boolean hasRoomToPin(ScopedContent content, ChunkIndex chunk) {
         return pinnedBytes + content.layout().chunkLength(chunk) <= capacityBytes - capacityBytes / 4;
     }
 
-    synchronized Optional<Pin> pinIfStored(ContentId content, ChunkIndex chunk) {
+    synchronized Optional<Pin> pinIfStored(ScopedContent content, ChunkIndex chunk) {
         Entry entry = entries.get(content);
         return entry != null && entry.stored.contains(chunk) ? Optional.of(pin(content, chunk)) : Optional.empty();
     }
 
     /** Returns the pinned chunks that are not stored, in the order in which they were pinned. */
-    synchronized Demand demand(ContentId content) {
+    synchronized Demand demand(ScopedContent content) {
         Entry entry = entries.get(content);
         if (entry == null) return Demand.NONE;
         List<ChunkIndex> urgent = new ArrayList<>();
@@ -168,8 +169,8 @@ final class ChunkCache {
     }
 
     /** Moves the file of a verified chunk into the cache. */
-    synchronized void store(Manifest manifest, ChunkIndex chunk, Path staged) throws IOException {
-        try (Pin pin = pin(manifest.content(), chunk)) {
+    synchronized void store(Scope scope, Manifest manifest, ChunkIndex chunk, Path staged) throws IOException {
+        try (Pin pin = pin(new ScopedContent(manifest.content(), scope), chunk)) {
             pin.slot.entry.files.add(chunk, staged, manifest);
             pin.slot.isChecked = true;
             markStored(pin.slot);
@@ -177,14 +178,14 @@ final class ChunkCache {
     }
 
     /** Has the chunks of a content hashed again before their next use. */
-    synchronized void doubt(ContentId content) {
+    synchronized void doubt(ScopedContent content) {
         Entry entry = entries.get(content);
         if (entry != null) entry.slots.values().forEach(slot -> slot.isChecked = false);
     }
 
     /** Returns the contents that were restored or have lost chunks since the last call. */
-    synchronized List<ContentId> takeUnannounced() {
-        List<ContentId> contents = List.copyOf(unannounced);
+    synchronized List<ScopedContent> takeUnannounced() {
+        List<ScopedContent> contents = List.copyOf(unannounced);
         unannounced.clear();
         return contents;
     }
@@ -210,7 +211,7 @@ final class ChunkCache {
 
     /** Stops seeding. The chunks stay on the disk. */
     synchronized void stopSeeding() {
-        entries.values().forEach(entry -> library.remove(new Hold(entry.source, Hold.Reason.CACHE)));
+        entries.values().forEach(entry -> library.remove(entry.hold));
         unannounced.addAll(entries.keySet());
     }
 
@@ -240,14 +241,14 @@ final class ChunkCache {
     }
 
     @GuardedBy("this")
-    private Entry entryOf(ContentId content) {
+    private Entry entryOf(ScopedContent content) {
         Entry entry = entries.get(content);
         if (entry == null) {
             ContentFolder files = new ContentFolder(folder, content);
             entry = new Entry(files, new CacheSource(this, files));
             entries.put(content, entry);
             usedBytes += entry.overheadBytes;
-            library.add(new Hold(entry.source, Hold.Reason.CACHE));
+            library.add(entry.hold);
         }
         return entry;
     }
@@ -304,7 +305,7 @@ final class ChunkCache {
         if (!entry.slots.isEmpty()) return;
         entries.remove(entry.files.content());
         usedBytes -= entry.overheadBytes;
-        library.remove(new Hold(entry.source, Hold.Reason.CACHE));
+        library.remove(entry.hold);
         try {
             entry.files.delete();
         } catch (IOException e) {
@@ -319,7 +320,7 @@ final class ChunkCache {
     /** A content with at least one stored or pinned chunk. Changed under the cache's lock. */
     private static final class Entry {
         final ContentFolder files;
-        final ContentSource source;
+        final Hold hold;
         final ChunkSet stored;
         final Map<Integer, Slot> slots = new HashMap<>();
         final Set<Slot> missing = new LinkedHashSet<>();
@@ -330,7 +331,7 @@ final class ChunkCache {
         Entry(ContentFolder files, ContentSource source) {
             int chunkCount = files.content().layout().chunkCount();
             this.files = files;
-            this.source = source;
+            this.hold = new Hold(source, Hold.Reason.CACHE, files.content().scope());
             this.stored = ChunkSet.none(chunkCount);
             this.overheadBytes = PAGE_BYTES + wholePages((long) chunkCount * Digest.BYTES);
         }

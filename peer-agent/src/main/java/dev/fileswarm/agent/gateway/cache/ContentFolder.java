@@ -6,9 +6,9 @@ import dev.fileswarm.agent.hash.Manifests;
 import dev.fileswarm.agent.hash.UnprovenException;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.store.Folders;
 import dev.fileswarm.agent.store.SteadyFile;
 import java.io.IOException;
@@ -35,13 +35,13 @@ final class ContentFolder {
     record StoredChunk(ContentFolder folder, ChunkIndex chunk, long usedMicros) {}
 
     private final Path path;
-    private final ContentId content;
+    private final ScopedContent content;
     private volatile @Nullable Manifest manifest;
 
-    ContentFolder(Path cacheFolder, ContentId content) {
+    ContentFolder(Path cacheFolder, ScopedContent content) {
         this.path = cacheFolder.resolve(content.toString());
         this.content = content;
-        this.manifest = Manifests.fromIdAlone(content).orElse(null);
+        this.manifest = Manifests.fromIdAlone(content.id()).orElse(null);
     }
 
     /** Lists the chunks that an earlier run left, and deletes everything else in the cache's folder. */
@@ -61,7 +61,7 @@ final class ContentFolder {
         if (!Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) return List.of();
         try {
             return new ContentFolder(
-                            cacheFolder, ContentId.parse(child.getFileName().toString()))
+                            cacheFolder, ScopedContent.parse(child.getFileName().toString()))
                     .chunks();
         } catch (IllegalArgumentException notAnId) {
             return List.of();
@@ -86,7 +86,7 @@ final class ContentFolder {
         return chunks;
     }
 
-    ContentId content() {
+    ScopedContent content() {
         return content;
     }
 
@@ -94,7 +94,7 @@ final class ContentFolder {
     Optional<Manifest> manifest() throws IOException {
         if (manifest == null) {
             try {
-                manifest = Manifests.prove(content, Files.readAllBytes(path.resolve(MANIFEST)));
+                manifest = Manifests.prove(content.id(), Files.readAllBytes(path.resolve(MANIFEST)));
             } catch (NoSuchFileException | UnprovenException e) {
                 return Optional.empty();
             }

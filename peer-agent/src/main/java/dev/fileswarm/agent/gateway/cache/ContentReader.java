@@ -3,7 +3,7 @@ package dev.fileswarm.agent.gateway.cache;
 import dev.fileswarm.agent.download.targets.OnDemandTransfers;
 import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.GatewayUsage;
 import dev.fileswarm.agent.time.Timers;
@@ -77,7 +77,7 @@ public final class ContentReader implements AutoCloseable {
      *
      * @throws AgentException with {@code NO_SOURCE} if no data arrives in time
      */
-    public void copy(ContentId content, long offset, long lengthBytes, Sink sink)
+    public void copy(ScopedContent content, long offset, long lengthBytes, Sink sink)
             throws AgentException, IOException, InterruptedException {
         if (lengthBytes == 0) return;
         long end = offset + lengthBytes;
@@ -91,7 +91,7 @@ public final class ContentReader implements AutoCloseable {
     }
 
     /** Retains the cached chunks of a content, which afterwards count as just used. */
-    public Retention retain(ContentId content) {
+    public Retention retain(ScopedContent content) {
         List<ChunkCache.Pin> pins = cache.stored(content)
                 .indexes()
                 .mapToObj(chunk -> cache.pinIfStored(content, new ChunkIndex(chunk)))
@@ -117,7 +117,7 @@ public final class ContentReader implements AutoCloseable {
 
     private void maintain() {
         cache.fitToDisk();
-        cache.takeUnannounced().forEach(swarm.library()::announce);
+        cache.takeUnannounced().forEach(content -> swarm.library().announce(content.id()));
         cache.recordUses();
     }
 

@@ -4,7 +4,7 @@ import dev.fileswarm.agent.download.targets.OnDemandTransfers;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.selection.Demand;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
     private static final Logger log = LoggerFactory.getLogger(Fetch.class);
 
-    private final ContentId content;
+    private final ScopedContent content;
     private final ChunkCache cache;
     private final Path scratchFolder;
     private final CompletableFuture<FetchHandle<Boolean>> handle = new CompletableFuture<>();
@@ -39,7 +39,7 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
 
     private volatile @Nullable AgentException failure;
 
-    Fetch(ContentId content, ChunkCache cache, Path scratchFolder) {
+    Fetch(ScopedContent content, ChunkCache cache, Path scratchFolder) {
         this.content = content;
         this.cache = cache;
         this.scratchFolder = scratchFolder;
@@ -47,7 +47,7 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
 
     /** Starts the download, which runs {@code onEnd} as its last action. */
     void start(OnDemandTransfers transfers, Runnable onEnd) {
-        handle.complete(FetchHandle.start(content.shortForm(), _ -> {}, listener -> {
+        handle.complete(FetchHandle.start(content.id().shortForm(), _ -> {}, listener -> {
             try {
                 run(transfers, listener);
                 return true;
@@ -59,7 +59,7 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
 
     private void run(OnDemandTransfers transfers, AgentListener listener) {
         try {
-            transfers.run(content, this, listener);
+            transfers.run(content.id(), this, listener);
         } catch (AgentException e) {
             failure = e;
         } catch (IOException e) {
@@ -97,7 +97,7 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
         PrivateFiles.createFolder(scratchFolder);
         PartFile opened = PartFile.open(
                 scratchFolder,
-                content.toString(),
+                content.id().toString(),
                 content,
                 HashProgress.NONE,
                 path -> new StagedChunks(path, content.layout(), this));
@@ -135,6 +135,6 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
 
     @Override
     public void chunkVerified(ChunkIndex chunk, Path file) throws IOException {
-        cache.store(Objects.requireNonNull(part).manifest().orElseThrow(), chunk, file);
+        cache.store(content.scope(), Objects.requireNonNull(part).manifest().orElseThrow(), chunk, file);
     }
 }

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.cache;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ final class Fetches implements AutoCloseable {
     private final ContentReader.Swarm swarm;
 
     @GuardedBy("this")
-    private final Map<ContentId, Fetch> running = new HashMap<>();
+    private final Map<ScopedContent, Fetch> running = new HashMap<>();
 
     @GuardedBy("this")
     private boolean isClosed;
@@ -28,7 +28,7 @@ final class Fetches implements AutoCloseable {
     }
 
     /** Returns the download of a content, which is started unless it runs. */
-    synchronized Fetch of(ContentId content) throws AgentException {
+    synchronized Fetch of(ScopedContent content) throws AgentException {
         if (isClosed) throw new AgentException(ErrorCode.AGENT_ENDING, "the gateway is stopping", "");
         Fetch known = running.get(content);
         if (known != null) return known;
@@ -36,12 +36,12 @@ final class Fetches implements AutoCloseable {
         running.put(content, fetch);
         fetch.start(swarm.transfers(), () -> {
             remove(content, fetch);
-            swarm.library().announce(content); // also wakes the readers, which fail or start another download
+            swarm.library().announce(content.id()); // also wakes the readers, which fail or start another download
         });
         return fetch;
     }
 
-    private synchronized void remove(ContentId content, Fetch ended) {
+    private synchronized void remove(ScopedContent content, Fetch ended) {
         running.remove(content, ended);
     }
 

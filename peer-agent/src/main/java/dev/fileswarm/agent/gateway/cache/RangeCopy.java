@@ -5,7 +5,7 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.store.StoreException;
@@ -29,7 +29,7 @@ final class RangeCopy {
     /** Counts bytes by whether the agent held them when their copy began. */
     record Counters(LongAdder hitBytes, LongAdder missBytes) {}
 
-    private final ContentId content;
+    private final ScopedContent content;
     private final ChunkLayout layout;
     private final Library library;
     private final Fetches fetches;
@@ -39,7 +39,7 @@ final class RangeCopy {
     private boolean hasSent;
 
     RangeCopy(
-            ContentId content,
+            ScopedContent content,
             Library library,
             Fetches fetches,
             ReadWindow window,
@@ -93,8 +93,8 @@ final class RangeCopy {
                 cached.get().read(buffer, layout.offsetOf(run));
                 return true;
             }
-            Optional<ContentSource> local =
-                    library.find(content).filter(source -> source.held().contains(run.chunk()));
+            Optional<ContentSource> local = library.find(content.id(), content.scope())
+                    .filter(source -> source.held().contains(run.chunk()));
             if (local.isPresent()) local.get().read(run, buffer);
             return local.isPresent();
         } catch (ChunkWithdrawnException | FileChangedException | FileInDoubtException | StoreException e) {
@@ -111,7 +111,7 @@ final class RangeCopy {
         int heldChunks = library.held(content).size();
         window.pin(run.chunk());
         Semaphore changes = new Semaphore(0);
-        try (Library.Registration _ = library.watch(content, changes::release)) {
+        try (Library.Registration _ = library.watch(content.id(), changes::release)) {
             while (!tryRead(run, buffer)) {
                 Fetch fetch = fetches.of(content);
                 fetch.wake();

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.gateway.cache;
 
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,7 +13,7 @@ final class ReadWindow implements AutoCloseable {
     private static final long URGENT_BYTES = 4 << 20;
 
     private final ChunkCache cache;
-    private final ContentId content;
+    private final ScopedContent content;
     private final int lastChunk;
     private final int aheadChunks;
     private final int urgentChunks;
@@ -22,7 +22,7 @@ final class ReadWindow implements AutoCloseable {
     /** The first chunk that has not been considered for read-ahead. */
     private int frontier;
 
-    ReadWindow(ChunkCache cache, ContentId content, ChunkIndex last) {
+    ReadWindow(ChunkCache cache, ScopedContent content, ChunkIndex last) {
         long chunkBytes = content.layout().maxChunkLength();
         this.cache = cache;
         this.content = content;

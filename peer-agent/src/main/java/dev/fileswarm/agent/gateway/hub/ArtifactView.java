@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.gateway.ServedArtifacts;
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
@@ -25,7 +25,7 @@ sealed interface ArtifactView {
     List<String> tags() throws AgentException, IOException;
 
     /** What the tracker says now. Calls fail with the kind {@code NOT_FOUND} if the artifact does not exist. */
-    record Live(Artifacts artifacts, PeerName owner, ArtifactName name) implements ArtifactView {
+    record Live(ServedArtifacts artifacts, PeerName owner, ArtifactName name) implements ArtifactView {
         @Override
         public Optional<ArtifactVersion> version(Reference.Selector selector) throws AgentException, IOException {
             ResolvedVersion answer;

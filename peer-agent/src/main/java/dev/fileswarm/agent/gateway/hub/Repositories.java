@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.gateway.RecentAnswers;
+import dev.fileswarm.agent.gateway.ServedArtifacts;
 import dev.fileswarm.agent.hub.HubRepository;
 import dev.fileswarm.agent.hub.HubSource;
 import dev.fileswarm.agent.model.ArtifactName;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * gateway that serves imports therefore serves nothing of members that it does not trust.
  */
 final class Repositories {
-    private final Artifacts artifacts;
+    private final ServedArtifacts artifacts;
     private final List<PeerName> trusted;
 
     private final RecentAnswers<HubRequest, Answer<Revision>> revisions = new RecentAnswers<>(
@@ -40,7 +40,7 @@ final class Repositories {
 
     private record Answer<T>(T value, boolean isFallback) {}
 
-    Repositories(Artifacts artifacts, List<PeerName> trusted) {
+    Repositories(ServedArtifacts artifacts, List<PeerName> trusted) {
         this.artifacts = artifacts;
         this.trusted = List.copyOf(trusted);
     }

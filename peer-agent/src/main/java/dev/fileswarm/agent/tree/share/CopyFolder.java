@@ -13,15 +13,38 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The folder in the home that belongs to one {@link TreeCopy}: its record, its {@link TreeMetadata}, its manifest, and a snapshot. */
 record CopyFolder(Path path) {
     private static final JsonMapper JSON = new JsonMapper();
+    private static final String PUBLIC_TREES = "trees";
+
+    /** Earlier releases would serve these copies to every machine, and do not look here. */
+    private static final String PRIVATE_TREES = "private-trees";
+
+    static CopyFolder create(Path storeFolder, boolean isPrivate) throws IOException {
+        Path parent = Files.createDirectories(storeFolder.resolve(isPrivate ? PRIVATE_TREES : PUBLIC_TREES));
+        return new CopyFolder(Files.createTempDirectory(parent, ""));
+    }
+
+    /** All folders in a store, with or without a record. */
+    static List<CopyFolder> list(Path storeFolder) throws IOException {
+        List<CopyFolder> folders = new ArrayList<>();
+        for (String name : List.of(PUBLIC_TREES, PRIVATE_TREES)) {
+            if (!Files.isDirectory(storeFolder.resolve(name))) continue;
+            try (Stream<Path> children = Files.list(storeFolder.resolve(name))) {
+                children.map(CopyFolder::new).forEach(folders::add);
+            }
+        }
+        return folders;
+    }
 
     /** Makes the folder describe a copy. A folder without this record is the leftover of an interrupted push or removal. */
     void save(TreeCopy copy) throws IOException {

@@ -2,8 +2,14 @@ package dev.fileswarm.agent.tree.share;
 
 import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.library.Library;
+import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,15 +48,42 @@ public final class HeldTrees {
     }
 
     /** The copies most likely to share files with an artifact: its own versions from the newest, then others. */
-    public List<LeasedCopy> likeliestFor(String artifact) {
+    public List<LeasedCopy> likeliestFor(String artifact, Scope scope) {
         ToLongFunction<SharedTree> rank =
                 tree -> tree.copy().artifact().equals(artifact) ? tree.copy().version() : 0;
         return library.sources(Hold.Reason.TREE, SharedTree.class).reversed().stream()
-                .filter(tree -> tree.copy().missingSinceMillis() == 0)
+                .filter(tree -> tree.copy().missingSinceMillis() == 0
+                        && tree.copy().scope().supplies(scope))
                 .sorted(Comparator.comparingLong(rank).reversed())
                 .limit(MAX_SEARCHED)
                 .flatMap(tree -> lease(tree).stream())
                 .toList();
+    }
+
+    /** Fails if a download would build on the files of another, private artifact, because its result is served to other readers. */
+    public void requireNoPrivateBase(FetchRequest request) throws AgentException, IOException {
+        String artifact =
+                request instanceof FetchRequest.Tree version ? version.tree().artifact() : "";
+        List<Path> bases = new ArrayList<>(request.options().reusePaths());
+        bases.add(request.target());
+        for (SharedTree tree : library.sources(Hold.Reason.TREE, SharedTree.class)) {
+            TreeCopy copy = tree.copy();
+            if (!copy.scope().isPrivate() || copy.artifact().equals(artifact)) continue;
+            for (Path base : bases) {
+                if (!overlap(base, Path.of(copy.path()))) continue;
+                throw new AgentException(
+                        ErrorCode.FILE_REFUSED,
+                        base + " has files of the private " + copy.reference()
+                                + ", which this download could pass on to machines that are not its readers",
+                        "use another path, or delete those files first");
+            }
+        }
+    }
+
+    private static boolean overlap(Path path, Path root) throws IOException {
+        if (!Files.exists(path) || !Files.exists(root)) return false;
+        Path real = path.toRealPath();
+        return real.startsWith(root) || root.startsWith(real);
     }
 
     private static Optional<LeasedCopy> lease(SharedTree tree) {

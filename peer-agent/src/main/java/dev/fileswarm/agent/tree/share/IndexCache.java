@@ -5,6 +5,7 @@ import dev.fileswarm.agent.hash.FileStamp;
 import dev.fileswarm.agent.hash.StreamHasher;
 import dev.fileswarm.agent.library.FileCheck;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.ScopedContent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.service.TreeRequest;
@@ -74,12 +75,12 @@ public final class IndexCache implements AutoCloseable {
     }
 
     /** Where an index is once it has been fetched. */
-    public Path fileOf(TreeId id) {
-        return folder.resolve(id.toString());
+    public Path fileOf(TreeRequest version) {
+        return folder.resolve(TreeId.parse(version.id()) + version.scope().suffix());
     }
 
     /** Where a cut list is once it has been fetched. */
-    public Path fileOfCutList(ContentId content) {
+    public Path fileOfCutList(ScopedContent content) {
         return folder.resolve("cuts-" + content);
     }
 
@@ -100,14 +101,15 @@ public final class IndexCache implements AutoCloseable {
         try {
             TreeId id = TreeId.parse(version.id());
             id.requireWithinLimits();
-            Lease lease = openIfCached(id);
+            Path file = fileOf(version);
+            Lease lease = openIfCached(id, file);
             if (lease == null) {
                 evictUnused();
                 Files.createDirectories(folder);
-                loader.load(fileOf(id));
-                lease = openIfCached(id);
+                loader.load(file);
+                lease = openIfCached(id, file);
             }
-            if (lease == null) throw new IOException(fileOf(id) + " has changed since it was fetched");
+            if (lease == null) throw new IOException(file + " has changed since it was fetched");
             TreeIndex index = lease.index();
             if (index.body().equals(body)
                     && index.totalFileBytes() == version.size()
@@ -119,8 +121,8 @@ public final class IndexCache implements AutoCloseable {
         }
     }
 
-    private @Nullable Lease openIfCached(TreeId id) throws IOException, InterruptedException {
-        Path file = fileOf(id);
+    private @Nullable Lease openIfCached(TreeId id, Path file) throws IOException, InterruptedException {
+
         Lease lease = leaseIfOpen(file);
         if (lease != null) return lease;
         synchronized (validating) {

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Manifest;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.transfer.ContentSource;
 import java.io.IOException;
@@ -33,8 +34,8 @@ public final class MetadataSource implements ContentSource {
         this.file = file;
     }
 
-    public Hold hold() {
-        return new Hold(this, Hold.Reason.METADATA);
+    public Hold hold(Scope scope) {
+        return new Hold(this, Hold.Reason.METADATA, scope);
     }
 
     public Path file() {

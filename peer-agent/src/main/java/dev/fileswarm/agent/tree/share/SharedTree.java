@@ -105,9 +105,10 @@ final class SharedTree implements ContentSource {
 
     /** The body comes last, so that a peer that finds it also finds the index. A missing copy serves nothing. */
     List<Hold> holds() {
-        Stream<Hold> ofMetadata =
-                copy.missingSinceMillis() == 0 ? metadata.stream().map(MetadataSource::hold) : Stream.empty();
-        return Stream.concat(ofMetadata, Stream.of(new Hold(this, Hold.Reason.TREE)))
+        Stream<Hold> ofMetadata = copy.missingSinceMillis() == 0
+                ? metadata.stream().map(source -> source.hold(copy.scope()))
+                : Stream.empty();
+        return Stream.concat(ofMetadata, Stream.of(new Hold(this, Hold.Reason.TREE, copy.scope())))
                 .toList();
     }
 

@@ -28,23 +28,20 @@ import org.slf4j.LoggerFactory;
 public final class SharedTrees implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SharedTrees.class);
 
-    /** In the store; holds a {@link CopyFolder} for each copy. */
-    static final String FOLDER_NAME = "trees";
-
-    private final Path folder;
+    private final Path storeFolder;
 
     private final Library library;
     private final AgentLog notices;
 
     public SharedTrees(Path storeFolder, Library library, AgentLog notices) {
-        this.folder = storeFolder.resolve(FOLDER_NAME);
+        this.storeFolder = storeFolder;
         this.library = library;
         this.notices = notices;
     }
 
     /** Serves the copies of earlier runs, and deletes the metadata of pushes and downloads that were cut short. */
     public synchronized void restore() throws IOException {
-        for (CopyFolder copyFolder : list(folder)) {
+        for (CopyFolder copyFolder : CopyFolder.list(storeFolder)) {
             if (copyFolder.hasRecord()) load(copyFolder).ifPresent(copy -> serve(copy, copyFolder));
             else delete(copyFolder);
         }
@@ -71,13 +68,6 @@ public final class SharedTrees implements AutoCloseable {
                 .toList();
     }
 
-    private static List<CopyFolder> list(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) return List.of();
-        try (Stream<Path> children = Files.list(folder)) {
-            return children.map(CopyFolder::new).toList();
-        }
-    }
-
     private static Optional<TreeCopy> load(CopyFolder copyFolder) {
         try {
             return Optional.of(copyFolder.load());
@@ -88,8 +78,8 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     /** Creates the folder for a copy that is about to be added. The caller deletes it if that fails. */
-    CopyFolder createFolder() throws IOException {
-        return new CopyFolder(Files.createTempDirectory(Files.createDirectories(folder), ""));
+    CopyFolder createFolder(boolean isPrivate) throws IOException {
+        return CopyFolder.create(storeFolder, isPrivate);
     }
 
     /** Stores and serves a copy whose folder is complete, in place of the copies that it makes obsolete. */

@@ -33,11 +33,9 @@ public final class StoredTrees {
     }
 
     private static List<CopyFolder> recorded(Path storeFolder) throws IOException {
-        Path folder = storeFolder.resolve(SharedTrees.FOLDER_NAME);
-        if (!Files.isDirectory(folder)) return List.of();
-        try (Stream<Path> children = Files.list(folder)) {
-            return children.map(CopyFolder::new).filter(CopyFolder::hasRecord).toList();
-        }
+        return CopyFolder.list(storeFolder).stream()
+                .filter(CopyFolder::hasRecord)
+                .toList();
     }
 
     private static Stream<TreeCopy> load(CopyFolder folder) {

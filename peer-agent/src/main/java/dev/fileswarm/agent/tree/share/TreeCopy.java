@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.tree.share;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.TreeRequest;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param heldChunks the chunks of the body that a partial download can serve, in hex; null for all
  * @param followsLinks whether the paths of the tree lead through symbolic links
  * @param missingSinceMillis when the path was found missing, since 1970; 0 while it exists
+ * @param scopeId null for a public version
  */
 public record TreeCopy(
         Origin origin,
@@ -36,7 +39,8 @@ public record TreeCopy(
         List<String> exclude,
         @Nullable String heldChunks,
         boolean followsLinks,
-        long missingSinceMillis) {
+        long missingSinceMillis,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scopeId) {
 
     /** Where the copy came from. */
     public enum Origin {
@@ -59,7 +63,8 @@ public record TreeCopy(
                 List.of(),
                 null,
                 !request.snapshot() && request.links() == LinkPolicy.FOLLOW,
-                0);
+                0,
+                version.scope().toStored());
     }
 
     static TreeCopy downloaded(TreeRequest request, ContentId body, boolean hasCuts, Path path, ChunkSet held) {
@@ -75,12 +80,29 @@ public record TreeCopy(
                 request.exclude(),
                 held.isComplete() ? null : HexFormat.of().formatHex(held.toMap()),
                 false,
-                0);
+                0,
+                request.scopeId());
     }
 
     TreeCopy missingSince(long millis) {
         return new TreeCopy(
-                origin, artifact, version, tree, body, cuts, path, include, exclude, heldChunks, followsLinks, millis);
+                origin,
+                artifact,
+                version,
+                tree,
+                body,
+                cuts,
+                path,
+                include,
+                exclude,
+                heldChunks,
+                followsLinks,
+                millis,
+                scopeId);
+    }
+
+    public Scope scope() {
+        return Scope.ofStored(scopeId);
     }
 
     /** Such as {@code anna/model:v7}. */

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.serve.OwnFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -41,6 +42,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Pushes a folder or a file: scans it, publishes the version, and serves it. Thread-safe. */
@@ -73,7 +75,8 @@ public final class TreePublisher {
         ScanOptions options = scanOptions(request.exclude(), request.links()).withRehash(request.rehash());
         Path source = resolveSource(Path.of(request.path()));
         artifacts.requireWritable(target);
-        CopyFolder folder = trees.createFolder();
+        Optional<String> salt = artifacts.readers().saltForPush(target.reference());
+        CopyFolder folder = trees.createFolder(salt.isPresent());
         boolean isAdded = false;
         try {
             HashProgress progress = new HashingEvents(target.name().value(), listener);
@@ -89,6 +92,7 @@ public final class TreePublisher {
             boolean isMoved = request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
             if (request.snapshot() && !isMoved) takeSnapshot(source, folder);
             Map<String, String> attributes = new HashMap<>(request.attributes());
+            salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));
             if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
             folder.sync(); // now, because subscribers look for a source as soon as the tag moves
             PublishedVersion published = artifacts.publish(

@@ -95,7 +95,7 @@ public final class TreeSeeder {
     private void add(Arrival arrival, HashSource hashes) throws InterruptedException {
         CopyFolder folder = null;
         try {
-            folder = trees.createFolder();
+            folder = trees.createFolder(arrival.request().scope().isPrivate());
             TreeMetadata metadata = folder.metadata();
             linkOrCopy(arrival.indexFile(), metadata.index());
             Path cutList = arrival.cutList();

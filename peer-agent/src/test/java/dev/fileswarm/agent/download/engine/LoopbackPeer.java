@@ -8,6 +8,7 @@ import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.time.Timers;
 import dev.fileswarm.agent.transfer.ContentSource;
 import dev.fileswarm.agent.transfer.Membership;
+import dev.fileswarm.agent.transfer.OwnGrants;
 import dev.fileswarm.agent.transfer.PeerPool;
 import dev.fileswarm.agent.transfer.PoolListener;
 import dev.fileswarm.agent.transfer.PoolSettings;
@@ -61,13 +62,14 @@ final class LoopbackPeer implements AutoCloseable {
                 this.name,
                 identity.key(),
                 CLUSTER.key(),
-                () -> credential(name, identity.key(), credentialEnd));
+                () -> credential(name, identity.key(), credentialEnd),
+                OwnGrants.NONE);
         this.lanes = DatagramTransport.open(
                 InetAddress.getLoopbackAddress(), 0, 0, DatagramSettings.standard(), Clock.system(), traffic);
         this.pool = new PeerPool(
                 membership,
                 blocked::contains,
-                sources::get,
+                (content, _) -> sources.get(content),
                 transport,
                 lanes,
                 PoolListener.NONE,

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transfer.LoggedWarnings;
@@ -176,7 +177,7 @@ class RunningDownloadTest {
         DownloadListener teller = new DownloadListener() {
             @Override
             public void verified(ChunkIndex chunk) {
-                self.pool.chunkVerified(part.content(), chunk);
+                self.pool.chunkVerified(part.content(), Scope.PUBLIC, chunk);
             }
         };
         List<Source> all = Arrays.stream(sources).map(LoopbackPeer::source).toList();

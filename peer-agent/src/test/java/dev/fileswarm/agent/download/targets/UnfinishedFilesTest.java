@@ -9,6 +9,7 @@ import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.serve.Heard;
 import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.AgentEvent;
@@ -80,7 +81,7 @@ class UnfinishedFilesTest {
         assertThatThrownBy(() -> unfinished.finished(part, NAME)).isInstanceOf(IOException.class);
         unfinished.release(part);
 
-        assertThat(library.find(content.id())).isEmpty();
+        assertThat(library.find(content.id(), Scope.PUBLIC)).isEmpty();
         assertThat(fetch().finalPath()).hasBinaryContent(content.bytes());
     }
 

@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 @NullMarked
 enum HelpTopic {
     SETUP("Start a tracker, join it and check this machine", "tracker admin join register service doctor demo store"),
-    ARTIFACTS("Publish, inspect and tag versions of folders", "push import versions ls diff tag untag rm writers"),
+    ARTIFACTS(
+            "Publish, inspect and tag versions of folders",
+            "push import versions ls diff tag untag rm writers readers"),
     ROLLOUTS(
             "Keep machines at a version, with canaries and rollbacks",
             "subscribe subscriptions unsubscribe rollout rollback"),

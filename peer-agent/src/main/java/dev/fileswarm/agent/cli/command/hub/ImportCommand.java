@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.hub;
 
+import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
 import dev.fileswarm.agent.cli.command.rollout.RolloutId;
@@ -19,11 +20,14 @@ import dev.fileswarm.agent.hub.ImportReport;
 import dev.fileswarm.agent.hub.Importer;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.model.Strategy;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.text.ShellWord;
+import dev.fileswarm.agent.tracker.ReaderList;
 import dev.fileswarm.agent.tree.PathFilter;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -40,8 +44,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Checks every file against the hub's hash, and resumes when run again. Reads",
             "HF_TOKEN or the token of \"hf auth login\", HF_ENDPOINT and the proxy variables.",
-            "Every member can read every artifact, also one from a gated or private",
-            "repository.",
+            "Use --readers for a gated or private repository, which every machine could",
+            "read otherwise.",
             "",
             "Examples:",
             "  fileswarm import hf://google/flan-t5-base --include '*.json' --include '*.safetensors'",
@@ -66,6 +70,9 @@ public final class ImportCommand extends Command {
     @Mixin
     WaitOptions waiting = new WaitOptions();
 
+    @Mixin
+    ReaderOptions readers = new ReaderOptions();
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         HubSource source = parseSource();
@@ -73,10 +80,13 @@ public final class ImportCommand extends Command {
         Strategy strategy = strategyOptions.strategy();
         Goal goal = waiting.goal();
         PeerName self = member().requireName();
+        String artifact = self + "/" + source.repository().artifactName();
+        readers.apply(agent(), artifact, output());
+        Scope scope = agent().readers().find(artifact).map(ReaderList::scope).orElse(Scope.PUBLIC);
         try (HubClient hub = new HubClient(surroundings().environment(), output()::note)) {
             Importer importer = new Importer(
                     hub, agent().trees(), self, home().importsFolder(), home().storeFolder(), new Reporter(output()));
-            ImportReport report = DiskProblems.explaining(() -> importer.run(source, filter, strategy));
+            ImportReport report = DiskProblems.explaining(() -> importer.run(source, filter, strategy, scope));
             output().progress("");
             Map<String, Object> fields = print(source, report);
             RolloutId rollout = RolloutId.of(report.version(), source.tag(), report.counter());
@@ -104,7 +114,8 @@ public final class ImportCommand extends Command {
                 + (report.omittedFiles() == 0 ? files : report.files() + " of " + files) + ", "
                 + Sizes.of(version.size()) + " (" + Sizes.of(report.receivedBytes()) + " downloaded)");
         output().line("from " + source.repository() + " at commit " + report.commit());
-        output().line("on other machines: fileswarm gateway --trust " + version.owner());
+        output().line("on other machines: fileswarm gateway --trust " + version.owner()
+                + (version.scope().isPrivate() ? " --private " + ShellWord.of(version.artifact()) : ""));
 
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("reference", version.reference());

@@ -93,7 +93,11 @@ public final class OfferCommand extends Command {
         });
         if (output().isForPerson()) summary.finish();
         PushLines.warnOfSecrets(
-                output(), secrets.credentials(), secrets.restricted(), "take them back with: fileswarm withdraw FILE");
+                output(),
+                "member",
+                secrets.credentials(),
+                secrets.restricted(),
+                "take them back with: fileswarm withdraw FILE");
         return report;
     }
 

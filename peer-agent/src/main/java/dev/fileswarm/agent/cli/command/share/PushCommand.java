@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
+import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
 import dev.fileswarm.agent.cli.command.rollout.RolloutId;
@@ -56,7 +57,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Keeps paths, dotfiles, empty folders, executable bits and links. Skips .git,",
             ".hg, .svn and the patterns in .fileswarmignore. If the folder is unchanged,",
-            "only the tag moves. Every member can read every artifact.",
+            "only the tag moves. Without readers, every machine can read the artifact.",
             "",
             "With --wait, the status is 0 once the version is live on at least one subscriber",
             "and on all that were online at the start. A failure or the timeout is status 1.",
@@ -68,6 +69,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm push ./checkpoint model -m 'epoch 12'",
             "  fileswarm push ./checkpoint model:beta",
             "  fileswarm push ./checkpoint model --canary 1 --wait",
+            "  fileswarm push ./checkpoint model --readers @gpu,ben",
             "  fileswarm push dist anna/site --wait-copies 2",
             "  fileswarm push build --exclude '*.o' --dry-run",
             "  fileswarm push ~/.cache/huggingface/hub/models--gpt2/snapshots/607a30d gpt2 --follow-links"
@@ -111,6 +113,9 @@ public final class PushCommand extends Command {
     boolean allowEmpty;
 
     @Mixin
+    ReaderOptions readers = new ReaderOptions();
+
+    @Mixin
     StrategyOptions strategy = new StrategyOptions();
 
     @Mixin
@@ -142,9 +147,12 @@ public final class PushCommand extends Command {
                 strategy.strategy(),
                 allowEmpty);
         Goal goal = invocation().isJob() ? waiting.goalOfJob() : waiting.goal();
+        boolean setsReaders = !readers.readers().isEmpty();
         if (dryRun) return list(request, options);
         limits.requireSense();
         limits.requireNoAgent(home());
+        if (setsReaders)
+            readers.apply(BackgroundAgent.runningOrStarted(invocation(), limits), request.name(), output());
         PushReport report = push(this, request, limits);
         if (report.created()
                 && report.version().number() == 1
@@ -216,7 +224,7 @@ public final class PushCommand extends Command {
     private ExitStatus list(PushRequest request, ScanOptions options)
             throws IOException, AgentException, InterruptedException {
         ScanSummary summary = TreeScanner.dryRun(Path.of(request.path()), options, this::print);
-        PushLines.printFindings(output(), summary);
+        PushLines.printFindings(output(), summary, !readers.readers().isEmpty());
         previewShrinkage(request, summary).ifPresent(output()::warn);
         output().done("would push " + request.name() + ": " + PushLines.totals(summary));
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -32,7 +32,7 @@ final class PushLines {
         ArtifactVersion version = report.version();
         ScanSummary summary = report.summary();
         Reference.Tag tag = PushTarget.parse(request.name()).tag();
-        printFindings(output, summary);
+        printFindings(output, summary, version.scope().isPrivate());
         if (report.warning() != null) output.warn(report.warning());
         if (!request.snapshot()) {
             output.note("served from " + report.servedFrom()
@@ -95,12 +95,13 @@ final class PushLines {
     }
 
     /** Says what was left out, and warns of likely secrets and of names that some receivers cannot keep apart. */
-    static void printFindings(Output output, ScanSummary summary) {
+    static void printFindings(Output output, ScanSummary summary, boolean isPrivate) {
         new TreeMap<>(summary.leftOut())
                 .forEach((reason, paths) -> output.note("left out " + Count.of(paths.count(), "path") + " ("
                         + reason.description() + "): " + names(paths)));
         warnOfSecrets(
                 output,
+                isPrivate ? "reader" : "member",
                 summary.likelySecrets(),
                 summary.restricted(),
                 "leave them out with --exclude or .fileswarmignore");
@@ -113,15 +114,16 @@ final class PushLines {
         }
     }
 
-    static void warnOfSecrets(Output output, PathSample credentials, PathSample restricted, String advice) {
+    static void warnOfSecrets(
+            Output output, String audience, PathSample credentials, PathSample restricted, String advice) {
         if (credentials.count() > 0) {
-            output.warn(
-                    "likely secrets, which every member can read once shared: " + names(credentials) + "; " + advice);
+            output.warn("likely secrets, which every " + audience + " can read once shared: " + names(credentials)
+                    + "; " + advice);
         }
         if (restricted.count() > 0) {
-            output.warn(
-                    "read access is restricted here, but every member can read these once shared, and their mode is not kept: "
-                            + names(restricted) + "; if they are secret, " + advice);
+            output.warn("read access is restricted here, but every " + audience
+                    + " can read these once shared, and their mode is not kept: " + names(restricted)
+                    + "; if they are secret, " + advice);
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.subscription;
+package dev.fileswarm.agent.tracker;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -6,35 +6,37 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Repeats a call to the tracker on a thread of its own: periodically, when woken, and with backoff after failures. Thread-safe. */
-final class TrackerLoop {
+@NullMarked
+public final class TrackerLoop {
     private static final Logger log = LoggerFactory.getLogger(TrackerLoop.class);
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
     /** One round of the loop. */
-    interface Round {
+    public interface Round {
         void run() throws IOException, InterruptedException;
     }
 
     private final Semaphore wakeUps;
     private final Thread thread;
 
-    TrackerLoop(String name, Duration period, Semaphore wakeUps, Round round) {
+    public TrackerLoop(String name, Duration period, Semaphore wakeUps, Round round) {
         this.wakeUps = wakeUps;
         this.thread = Thread.ofVirtual().name(name).unstarted(() -> run(period, round));
     }
 
     /** Starts the loop, unless it has been started. */
-    synchronized void start() {
+    public synchronized void start() {
         if (thread.getState() == Thread.State.NEW) thread.start();
     }
 
     /** Asks for a round at once. Never blocks. */
-    void wake() {
+    public void wake() {
         wakeUps.release();
     }
 
@@ -66,7 +68,7 @@ final class TrackerLoop {
     }
 
     /** Ends the loop. The interrupt is repeated, since an HTTP call may consume it. */
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         while (thread.isAlive()) {
             thread.interrupt();
             var _ = thread.join(FIRST_BACKOFF);

@@ -1,0 +1,122 @@
+package dev.fileswarm.agent.artifact;
+
+import dev.fileswarm.agent.model.ArtifactName;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.ReadersService;
+import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.ReaderList;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerFeature;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Reads and changes the readers of artifacts at the tracker. Thread-safe. */
+public final class Readers implements ReadersService {
+    private final TrackerClient tracker;
+    private final PeerName self;
+    private final Grants grants;
+
+    private interface Call<T> {
+        T run(PeerName owner, ArtifactName name) throws TrackerException, AgentException;
+    }
+
+    Readers(TrackerClient tracker, PeerName self, Grants grants) {
+        this.tracker = tracker;
+        this.self = self;
+        this.grants = grants;
+    }
+
+    @Override
+    public Optional<ReaderList> find(String artifact) throws AgentException {
+        return call(parse(artifact), tracker.artifacts()::readers);
+    }
+
+    /** Returns the salt that the next version must carry; empty for a public artifact. Also gets the grant to serve that version. */
+    public Optional<String> saltForPush(Reference target) throws AgentException {
+        return call(target, (owner, name) -> {
+            Reference artifact = new Reference(owner, name, Reference.Tag.LATEST);
+            Optional<ReaderList> list = tracker.artifacts().readers(owner, name);
+            if (list.isPresent()) grants.obtain(artifact, list.get().scope());
+            else if (grants.isKnown(artifact)) throw listLost(artifact);
+            return list.map(ReaderList::salt);
+        });
+    }
+
+    @Override
+    public Optional<ReaderList> list(String artifact) throws AgentException {
+        return call(parse(artifact), (owner, name) -> {
+            Optional<ReaderList> list = tracker.artifacts().readers(owner, name);
+            if (list.isEmpty()) tracker.artifacts().versions(owner, name, null, 1); // fails for a missing artifact
+            return list;
+        });
+    }
+
+    @Override
+    public Change replace(String artifact, List<String> readers) throws AgentException {
+        return change(artifact, (owner, name) -> tracker.artifacts().setReaders(owner, name, readers));
+    }
+
+    @Override
+    public Change add(String artifact, String reader) throws AgentException {
+        return change(artifact, (owner, name) -> tracker.artifacts().addReader(owner, name, reader));
+    }
+
+    @Override
+    public Change remove(String artifact, String reader) throws AgentException {
+        return change(artifact, (owner, name) -> tracker.artifacts().removeReader(owner, name, reader));
+    }
+
+    private Change change(String artifact, Call<ReaderList> edit) throws AgentException {
+        return call(parse(artifact), (owner, name) -> {
+            requireSupport();
+            ReaderList former = tracker.artifacts().readers(owner, name).orElse(null);
+            ReaderList list = edit.run(owner, name);
+            grants.renew(new Reference(owner, name, Reference.Tag.LATEST));
+            return new Change(
+                    list,
+                    former,
+                    former == null && tracker.artifacts().sequence(owner, name).lastNumber() > 0);
+        });
+    }
+
+    private void requireSupport() throws TrackerException, AgentException {
+        List<String> outdated = tracker.trackersWithout(TrackerFeature.READERS);
+        if (outdated.isEmpty()) return;
+        throw new AgentException(
+                AgentException.Kind.FAILED,
+                "readers-unsupported",
+                "the tracker at " + String.join(", ", outdated)
+                        + " cannot keep an artifact private, so nothing was changed",
+                "ask its operator to upgrade all trackers to 0.3.0 or later");
+    }
+
+    private <T> T call(Reference artifact, Call<T> call) throws AgentException {
+        try {
+            return call.run(Objects.requireNonNullElse(artifact.owner(), self), artifact.name());
+        } catch (TrackerException e) {
+            throw TrackerProblems.of(e);
+        }
+    }
+
+    private static Reference parse(String artifact) throws AgentException {
+        try {
+            return Reference.parse(artifact);
+        } catch (IllegalArgumentException e) {
+            throw new AgentException(ErrorCode.BAD_REFERENCE, String.valueOf(e.getMessage()), "write [OWNER/]NAME");
+        }
+    }
+
+    private static AgentException listLost(Reference artifact) {
+        return new AgentException(
+                AgentException.Kind.NOT_FOUND,
+                ProblemCode.READERS_NOT_FOUND,
+                artifact + " was private, but the tracker has no readers for it, so this version would be public",
+                "the tracker may have been downgraded or restored from a backup; the owner can name the readers again with --readers");
+    }
+}

@@ -1,0 +1,76 @@
+package dev.fileswarm.agent.cli.access;
+
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.ReadersService;
+import dev.fileswarm.agent.tracker.ReaderList;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Option;
+
+/** The option {@code --readers}, and how commands name readers and report a change of them. */
+@NullMarked
+public final class ReaderOptions {
+    @Option(
+            names = "--readers",
+            paramLabel = "LIST",
+            description =
+                    "Make the artifact private, with exactly these readers, such as @gpu,ben. Later versions stay private.")
+    List<String> lists = new ArrayList<>();
+
+    /** The readers that were given; empty without the option. Fails if one is malformed. */
+    public List<String> readers() {
+        return parse(lists);
+    }
+
+    /** Sets the readers if the option was given. Call this before the push, so that no version is public in between. */
+    public void apply(AgentService agent, String artifact, Output output) throws AgentException, IOException {
+        if (lists.isEmpty()) return;
+        ReadersService.Change change = agent.readers().replace(artifact, readers());
+        output.note(describe(change.list()));
+        warn(change, output);
+    }
+
+    /** Splits at commas. An empty entry is refused, so that an unset shell variable cannot publish to every machine. */
+    public static List<String> parse(List<String> lists) {
+        List<String> readers = lists.stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(String::strip)
+                .toList();
+        for (String reader : readers) {
+            if (reader.matches("@?[A-Za-z0-9][A-Za-z0-9._-]{0,31}")) continue;
+            throw CommandFailure.usage(
+                    "invalid reader \"" + reader + "\"", "name machines and groups, such as @gpu,ben");
+        }
+        return readers;
+    }
+
+    public static String describe(ReaderList list) {
+        String others =
+                list.readers().isEmpty() ? " and its writers" : ", its writers and " + String.join(", ", names(list));
+        return list.owner() + "/" + list.name() + " is private: only " + list.owner() + others + " can read it";
+    }
+
+    public static List<String> names(ReaderList list) {
+        return list.readers().stream().map(ReaderList.Reader::name).toList();
+    }
+
+    /** States what a change does not protect. */
+    public static void warn(ReadersService.Change change, Output output) {
+        if (change.hadPublicVersions()) {
+            output.warn(
+                    "its earlier versions were public, and so are files that have not changed since; only new versions are protected");
+        }
+        if (change.former() == null) return;
+        List<String> removed = new ArrayList<>(names(change.former()));
+        removed.removeAll(names(change.list()));
+        if (!removed.isEmpty())
+            output.note("removed " + String.join(", ", removed)
+                    + "; copies that were already downloaded cannot be recalled");
+    }
+}

@@ -1,0 +1,115 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.access.FetchingAgent;
+import dev.fileswarm.agent.cli.access.ReaderOptions;
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.output.Table;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ReadersService;
+import dev.fileswarm.agent.text.ShellWord;
+import dev.fileswarm.agent.tracker.ReaderList;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Parameters;
+
+/** Lists, adds and removes the readers of an artifact. */
+@NullMarked
+@CommandLine.Command(
+        name = "readers",
+        description = "List, add or remove the readers of a private artifact",
+        footer = {
+            "",
+            "Adding the first reader makes an artifact private for good. Other machines then",
+            "neither see it nor get its new versions. The owner and writers always read.",
+            "",
+            "Examples:",
+            "  fileswarm readers model add @gpu ben",
+            "  fileswarm readers model remove ben",
+            "  fileswarm readers anna/model"
+        })
+public final class ReadersCommand extends Command {
+    @Parameters(index = "0", paramLabel = "REF", description = "The artifact: your NAME, or OWNER/NAME.")
+    String name = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "add or remove. Default: list them.")
+    WritersCommand.@Nullable Action action;
+
+    @Parameters(index = "2..*", paramLabel = "READER", description = "A machine's NAME, or @GROUP.")
+    List<String> readers = new ArrayList<>();
+
+    @Override
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        Reference given = ArtifactLookup.parse(name);
+        if (name.contains(":")) {
+            throw CommandFailure.usage(
+                    "readers belong to a whole artifact, not to a version or tag",
+                    "name it as " + ShellWord.of(given.withSelector(Reference.Tag.LATEST)));
+        }
+        if (action != null && readers.isEmpty()) {
+            throw CommandFailure.usage(
+                    "no reader given", "fileswarm readers " + ShellWord.of(given) + " " + action + " NAME, or @GROUP");
+        }
+        List<String> named = ReaderOptions.parse(readers);
+        String artifact = given.owner() == null ? member().requireName() + "/" + given.name() : given.toString();
+        if (action == null) list(artifact);
+        else report(artifact, FetchingAgent.lookUp(invocation(), agent -> change(agent.readers(), artifact, named)));
+        return ExitStatus.OK;
+    }
+
+    private void list(String artifact) throws IOException, AgentException, InterruptedException {
+        Optional<ReaderList> list =
+                FetchingAgent.lookUp(invocation(), agent -> agent.readers().list(artifact));
+        Table table = new Table(output(), "reader", "READER", "STATE");
+        for (ReaderList.Reader reader : list.map(ReaderList::readers).orElse(List.of())) {
+            table.add(
+                    new TreeMap<>(Map.of("name", reader.name(), "stale", reader.stale())),
+                    reader.name(),
+                    reader.stale() ? "no access: the machine was removed or has a new key" : "active");
+        }
+        table.print(list.map(ReaderOptions::describe).orElse(artifact + " is public: every machine can read it"));
+        output().result(new TreeMap<>(
+                Map.of("artifact", artifact, "private", list.isPresent(), "count", table.size())));
+    }
+
+    private List<ReadersService.Change> change(ReadersService service, String artifact, List<String> named)
+            throws IOException, AgentException {
+        List<ReadersService.Change> changes = new ArrayList<>();
+        for (String reader : named) {
+            boolean isAdding = action == WritersCommand.Action.ADD;
+            ReadersService.Change change = isAdding ? service.add(artifact, reader) : service.remove(artifact, reader);
+            if (isAdding) output().note(reader + (isChanged(change) ? " is now" : " is already") + " a reader");
+            else if (!isChanged(change))
+                output().warn(reader + " was not on the list; a machine can also read through a group, or as a writer");
+            ReaderOptions.warn(change, output());
+            changes.add(change);
+        }
+        return changes;
+    }
+
+    private void report(String artifact, List<ReadersService.Change> changes) {
+        ReaderList list = changes.getLast().list();
+        output().done(ReaderOptions.describe(list));
+        output().result(new TreeMap<>(Map.of(
+                "artifact",
+                artifact,
+                "readers",
+                ReaderOptions.names(list),
+                "changed",
+                changes.stream().anyMatch(ReadersCommand::isChanged))));
+    }
+
+    private static boolean isChanged(ReadersService.Change change) {
+        return !change.list().equals(change.former());
+    }
+}

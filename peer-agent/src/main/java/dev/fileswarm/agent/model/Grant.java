@@ -1,0 +1,38 @@
+package dev.fileswarm.agent.model;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The cluster's signed statement that a key may read a scope (docs/internals/wire-protocol.md, "Grants").
+ *
+ * @param text the whole grant as it is sent
+ * @param epoch increases when a reader is removed
+ */
+@NullMarked
+public record Grant(String text, Scope scope, PeerKey key, long epoch, Instant expiresAt) {
+    public static final int MAX_TEXT_BYTES = 512;
+
+    private static final String HEADER = "fileswarm-grant/1";
+
+    /** Parses a grant; empty if it is malformed or the cluster has not signed it. It may have expired. */
+    public static Optional<Grant> verify(String text, PeerKey clusterKey) {
+        try {
+            String[] lines = Credential.signedLines(text, clusterKey, HEADER);
+            return Optional.of(new Grant(
+                    text,
+                    new Scope(lines[1]),
+                    PeerKey.parse(lines[2]),
+                    Long.parseLong(lines[3]),
+                    Instant.ofEpochSecond(Long.parseLong(lines[4]))));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    public boolean isExpired(Instant now) {
+        return !now.isBefore(expiresAt);
+    }
+}

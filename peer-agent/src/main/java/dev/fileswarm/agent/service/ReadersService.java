@@ -1,0 +1,34 @@
+package dev.fileswarm.agent.service;
+
+import dev.fileswarm.agent.tracker.ReaderList;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The readers of artifacts. An artifact is {@code [OWNER/]NAME}, and a reader is {@code NAME} or {@code @GROUP}. Thread-safe. */
+@NullMarked
+public interface ReadersService {
+    /**
+     * The result of a change.
+     *
+     * @param former null if the change has made the artifact private
+     * @param hadPublicVersions whether the change has made an artifact private that had versions
+     */
+    record Change(ReaderList list, @Nullable ReaderList former, boolean hadPublicVersions) {}
+
+    /** Empty if the artifact is public, missing, or hidden from this machine. */
+    Optional<ReaderList> find(String artifact) throws AgentException, IOException;
+
+    /** Empty for a public artifact. Fails if there is neither a list nor an artifact that this machine can see. */
+    Optional<ReaderList> list(String artifact) throws AgentException, IOException;
+
+    /** Makes these the only readers besides the owner and writers. The artifact need not have a version yet. */
+    Change replace(String artifact, List<String> readers) throws AgentException, IOException;
+
+    /** Adds a reader, which makes a public artifact private. */
+    Change add(String artifact, String reader) throws AgentException, IOException;
+
+    Change remove(String artifact, String reader) throws AgentException, IOException;
+}
