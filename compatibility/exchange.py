@@ -3,8 +3,8 @@
 
 Each argument is a built checkout. With each checkout's tracker in turn, the script starts one agent of every checkout
 on loopback. The current agent then exchanges files with each released one, in both directions. Where the tracker and
-the released agent have artifacts, they also exchange trees and roll them out. The first failure ends the script with
-status 1 and keeps the homes and logs.
+the released agent have artifacts, they also exchange trees and roll them out. No released program may get or
+publish a private artifact. The first failure ends the script with status 1 and keeps the homes and logs.
 """
 
 import json
@@ -19,6 +19,7 @@ from pathlib import Path
 from release import Release
 
 FILE_BYTES = 1_500_000  # several chunks
+NO_SOURCE = 5
 GIVE_UP = ("--give-up-after", "120")
 WAIT = ("--wait", "--timeout", "2m")
 
@@ -102,6 +103,33 @@ def send_tree(publisher: Machine, receiver: Machine) -> None:
     expect(current, second, "a rollback")
 
 
+def keep_private(owner: Machine, earlier: Machine) -> None:
+    """An earlier agent gets nothing of a private artifact, although it is a reader and a writer."""
+    name = f"hidden-from-{earlier.name}"
+    reference = f"{owner.name}/{name}"
+    (owner.folder / name).write_bytes(random.Random(name).randbytes(FILE_BYTES))
+    pushed = json.loads(owner.run("push", name, "--readers", earlier.name, "--json").splitlines()[-1])
+    for content in (pushed["body"], pushed["tree"].removeprefix("tree-")):
+        earlier.run("get", content, "--give-up-after", "3", status=NO_SOURCE)
+    require(name not in earlier.run("list"), f"{earlier.name} lists {reference}")
+    if not earlier.release.has_artifacts:
+        return
+    owner.run("writers", name, "add", earlier.name)
+    (earlier.folder / "public").write_text("would be served to all")
+    for command in (("get", reference), ("push", "public", reference)):
+        refused = earlier.release.attempt(earlier.name, *command)
+        require(refused.returncode != 0 and "upgrade" in refused.stderr, f"{command} said: {refused.stderr}")
+    earlier.run("subscribe", reference, "--into", f"srv/{name}")
+    require("upgrade" in owner.run("rollout", "status", name), f"the rollout of {name} asks for no upgrade")
+
+
+def refuse_readers(owner: Machine) -> None:
+    """An earlier tracker cannot keep an artifact private, so nothing is pushed."""
+    (owner.folder / "secret").write_text("secret")
+    refusal = owner.release.attempt(owner.name, "push", "secret", "--readers", "@gpu", "--json").stderr
+    require("readers-unsupported" in refusal and "secret" not in owner.run("list"), f"--readers gave: {refusal}")
+
+
 def check(checkouts: list[Path], tracker_index: int) -> None:
     work = Path(tempfile.mkdtemp(prefix="fileswarm-exchange-"))
     current, *released = machines = [
@@ -121,6 +149,10 @@ def check(checkouts: list[Path], tracker_index: int) -> None:
                 send_file(sender, receiver)
                 if has_trees:
                     send_tree(sender, receiver)
+            if tracker is current.release:
+                keep_private(current, machine)
+            else:
+                refuse_readers(current)
             print(f"  ok: {'files, trees and rollouts' if has_trees else 'files'} with {checkout}", flush=True)
     shutil.rmtree(work)
 

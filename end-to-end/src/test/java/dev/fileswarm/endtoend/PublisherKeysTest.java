@@ -104,6 +104,17 @@ class PublisherKeysTest {
     }
 
     @Test
+    void a_job_pushes_a_private_artifact_to_its_readers() throws IOException {
+        Fileswarm job = jobOf("licensed");
+        out(home("anna"), "readers", "licensed", "add", "web");
+        Path page = subscribe("anna/licensed");
+
+        out(job, "push", source("licensed"), "anna/licensed", "--readers", "web", "--wait");
+
+        assertThat(page).hasContent("licensed");
+    }
+
+    @Test
     void a_cancelled_job_cleans_up(@TempDir Path temporary) throws IOException {
         Fileswarm job = jobOf("nightly").with("TMPDIR", temporary.toString()).asProcess();
 

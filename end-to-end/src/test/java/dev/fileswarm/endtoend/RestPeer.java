@@ -7,6 +7,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +22,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A keyless peer that is only a series of REST calls, for tests that need many peers or exact states. */
+/** A peer that is only a series of REST calls, for tests that need many peers or exact states. */
 record RestPeer(String trackerUrl, String name, String token) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final HttpClient HTTP =
@@ -26,12 +33,45 @@ record RestPeer(String trackerUrl, String name, String token) {
         return new RestPeer(trackerUrl, name, session.path("token").asString());
     }
 
+    static RestPeer registerWithKey(String trackerUrl, String name, Map<String, Object> fields)
+            throws GeneralSecurityException {
+        RestPeer stranger = new RestPeer(trackerUrl, name, "");
+        JsonNode challenge = stranger.send("POST", "/challenges", Map.of("purpose", "register", "name", name));
+        String nonce = challenge.path("nonce").asString();
+        KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        Signature signature = Signature.getInstance("Ed25519");
+        signature.initSign(keys.getPrivate());
+        signature.update(String.join(
+                        "\n",
+                        "fileswarm/1 register",
+                        challenge.path("trackerId").asString(),
+                        name,
+                        nonce,
+                        "0",
+                        "0")
+                .getBytes(StandardCharsets.UTF_8));
+        byte[] key = keys.getPublic().getEncoded();
+        Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+        Map<String, Object> request = new HashMap<>(fields);
+        request.putAll(Map.of("name", name, "nonce", nonce, "tcpPort", 0, "udpPort", 0));
+        request.put("key", base64.encodeToString(Arrays.copyOfRange(key, key.length - 32, key.length)));
+        request.put("signature", base64.encodeToString(signature.sign()));
+        return new RestPeer(
+                trackerUrl,
+                name,
+                stranger.send("POST", "/peers", request).path("token").asString());
+    }
+
     /** Offers files that have these names and the size of their position in the list. */
     void offer(List<String> fileNames) {
         List<Map<String, String>> offers = IntStream.range(0, fileNames.size())
                 .mapToObj(i -> Map.of("name", fileNames.get(i), "content", "%064x-%d".formatted(i + 1, i + 1)))
                 .toList();
         send("POST", "/offers", Map.of("offers", offers));
+    }
+
+    void subscribeToAllOf(String owner) {
+        send("PUT", "/subscriptions", Map.of("items", List.of(Map.of("owner", owner, "tag", "latest"))));
     }
 
     void subscribe(String owner, String artifact) {
@@ -58,27 +98,43 @@ record RestPeer(String trackerUrl, String name, String token) {
 
     /** Opens the event stream as an agent of an earlier release does, and returns its lines. */
     Stream<String> events() throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(trackerUrl + "/api/v1/events"))
-                .header("Authorization", "Bearer " + token)
-                .build();
-        return HTTP.send(request, HttpResponse.BodyHandlers.ofLines()).body();
+        return lines("/events");
     }
 
-    JsonNode send(String method, String path, Map<String, ?> body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(trackerUrl + "/api/v1" + path));
-        if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
-        if (!method.equals("GET")) {
-            request.header("Content-Type", "application/json")
-                    .method(method, HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)));
-        }
+    /** Sends a request that must succeed. */
+    JsonNode send(String method, String path, Object body) {
+        HttpResponse<String> response = request(method, path, body);
+        assertThat(response.statusCode())
+                .as("%s %s: %s", method, path, response.body())
+                .isBetween(200, 299);
+        return JSON.readTree(response.body());
+    }
+
+    /** Sends no body for null. */
+    HttpResponse<String> request(String method, String path, Object body) {
+        if (body == null || method.equals("GET"))
+            return fetch(to(path).method(method, HttpRequest.BodyPublishers.noBody()));
+        return fetch(to(path).header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))));
+    }
+
+    /** Opens an event stream. */
+    Stream<String> lines(String path) throws IOException, InterruptedException {
+        HttpResponse<Stream<String>> response = HTTP.send(to(path).build(), HttpResponse.BodyHandlers.ofLines());
+        assertThat(response.statusCode()).isEqualTo(200);
+        return response.body();
+    }
+
+    static HttpResponse<String> fetch(HttpRequest.Builder request) {
         try {
-            HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            assertThat(response.statusCode())
-                    .as("%s %s: %s", method, path, response.body())
-                    .isBetween(200, 299);
-            return JSON.readTree(response.body());
+            return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    private HttpRequest.Builder to(String path) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(trackerUrl + "/api/v1" + path));
+        return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
     }
 }
