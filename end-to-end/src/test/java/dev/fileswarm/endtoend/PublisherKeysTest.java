@@ -115,6 +115,17 @@ class PublisherKeysTest {
     }
 
     @Test
+    void a_writer_key_reads_only_its_own_private_artifact(@TempDir Path into) throws IOException {
+        out(home("anna"), "push", source("base"), "weights", "--readers", "web");
+        Fileswarm job = jobOf("weights");
+
+        out(job, "get", "anna/weights", "--into", into.toString());
+
+        assertThat(into.resolve("weights/page")).hasContent("base");
+        jobOf("unrelated").run("versions", "anna/weights").expect(3);
+    }
+
+    @Test
     void a_cancelled_job_cleans_up(@TempDir Path temporary) throws IOException {
         Fileswarm job = jobOf("nightly").with("TMPDIR", temporary.toString()).asProcess();
 
