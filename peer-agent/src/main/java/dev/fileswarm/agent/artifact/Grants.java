@@ -17,10 +17,12 @@ import dev.fileswarm.agent.tracker.TrackerLoop;
 import dev.fileswarm.agent.transfer.OwnGrants;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -52,6 +54,9 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     private final Map<Reference, Optional<Grant>> byArtifact = new ConcurrentHashMap<>();
     private final Map<Scope, Grant> byScope = new ConcurrentHashMap<>();
     private final AtomicLong readersVersion = new AtomicLong(-1);
+
+    /** A failed round goes on where it stopped, so that a rate limit cannot starve the last artifacts. Used by the loop alone. */
+    private final SequencedSet<Reference> due = new LinkedHashSet<>();
 
     public Grants(ArtifactClient tracker, PeerKey clusterKey, Catalogue catalogue) {
         this.tracker = tracker;
@@ -118,7 +123,8 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     }
 
     private void renewAll() throws TrackerException {
-        for (Reference artifact : byArtifact.keySet()) renew(artifact);
+        due.addAll(byArtifact.keySet());
+        while (!due.isEmpty()) renew(due.removeFirst());
     }
 
     /** A machine that has slept may have expired grants although no reader has changed. */
