@@ -123,10 +123,10 @@ class MachineLifeTest {
     void a_machine_that_is_scaled_in_does_not_fail_the_deployment() throws IOException {
         startAgent(invited("bea", invite("--uses 1")), "bea");
         String link = invite("--ephemeral --uses 2 --group pods");
-        startAgent(invited("staying", link), "pod");
+        startAgent(invited("staying", link).asProcess(), "pod"); // only a process passes its environment to hooks
         Running leaving = startAgent(invited("leaving", link), "pod");
         String name = leaving.await("(pod-[a-z0-9]{8}) is online").group(1);
-        Path site = subscribe("staying", "bea/site");
+        Path site = subscribe("staying", "bea/site", "--on-update", "test -z \"$FILESWARM_JOIN_LINK\"");
         subscribe("leaving", "bea/site", "--on-update", "sleep 600");
         Running push = home("bea").start(push("one"));
         agents.add(push);
@@ -152,6 +152,18 @@ class MachineLifeTest {
         assertThat(job.run("who", "--json").expect(0).out())
                 .startsWith("{\"type\":\"peer\"")
                 .contains("\"self\":true");
+    }
+
+    @Test
+    void a_container_that_the_tracker_has_forgotten_joins_again() {
+        Fileswarm container = invited("container", invite("--uses 2"));
+        container.run("register", "container").expect(0);
+        admin("remove container").expect(0);
+
+        assertThat(container.run("who").expect(0).out()).contains("container (you)");
+
+        admin("remove container").expect(0);
+        assertThat(container.run("who").expect(4).err()).contains("FILESWARM_JOIN_LINK", "used up");
     }
 
     @Test

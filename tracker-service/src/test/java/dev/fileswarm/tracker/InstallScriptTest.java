@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import dev.fileswarm.tracker.NewMachine.Result;
+import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.install.AgentArchives;
 import dev.fileswarm.tracker.install.InstallLine;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the install line with a real shell and curl against a tracker. The packaged agent only records its calls. */
 @EnabledOnOs(LINUX)
@@ -239,9 +241,24 @@ class InstallScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--nmae x", "--name", "--name 'a; touch x'", "--name 'a\nb'", "--prefix a:b"})
+    @ValueSource(
+            strings = {"--nmae x", "--name", "--name 'a; touch x'", "--name 'a\nb'", "--site 'a b'", "--prefix a:b"})
     void bad_options_are_usage_errors(String options) throws Exception {
         assertFailsWithoutTrace(line + " " + options, 2, "try: ");
+    }
+
+    @Test
+    void the_line_of_an_invitation_joins_by_its_link_and_passes_the_site() throws Exception {
+        tracker.bean(JoinLinks.class).advertise(url, fingerprint);
+        JsonNode issued = Api.JSON.readTree(succeed(
+                "curl -fsSk -H 'Authorization: Bearer %s' -H 'Content-Type: application/json' -d '{}' %s/api/v1/invitations"
+                        .formatted(tracker.operatorToken(), url)));
+
+        succeed(issued.path("installLine").asString() + " --site berlin");
+
+        assertThat(machine.calls())
+                .containsExactly("join - --default-name=node7 --site berlin <"
+                        + issued.path("link").asString() + "> ");
     }
 
     @Test

@@ -50,6 +50,7 @@ final class AutoJoin {
                 || EXEMPT.contains(command.commandSpec().name())) return ExitStatus.OK.code();
         try (Invocation invocation = new Invocation(surroundings, options)) {
             if (invocation.config().name().isPresent() && !isForgotten(invocation)) return ExitStatus.OK.code();
+            invocation.output().note("joining by the link in " + VARIABLE);
         } catch (CommandFailure | IOException e) {
             return ExitStatus.OK
                     .code(); // the command meets the same problem, and reports it or works without the tracker

@@ -15,7 +15,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -58,10 +58,10 @@ class AuditController {
     }
 
     private static AuditAction parse(String text) {
-        List<String> known =
-                Stream.of(AuditAction.values()).map(AuditAction::text).toList();
-        if (!known.contains(text))
-            throw ProblemException.invalid("action", "must be one of " + String.join(", ", known));
-        return AuditAction.values()[known.indexOf(text)];
+        for (AuditAction action : AuditAction.values()) {
+            if (action.text().equals(text)) return action;
+        }
+        String known = Stream.of(AuditAction.values()).map(AuditAction::text).collect(Collectors.joining(", "));
+        throw ProblemException.invalid("action", "must be one of " + known);
     }
 }

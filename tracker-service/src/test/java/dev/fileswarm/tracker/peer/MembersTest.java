@@ -182,6 +182,22 @@ class MembersTest {
         assertThat(names("/members?q=spot&vanished=true")).isEmpty();
     }
 
+    @Test
+    void a_rollout_stops_waiting_for_an_ephemeral_member_whose_lease_ends() {
+        TestPeer publisher = TestInvitation.create(tracker).join("publisher");
+        TestPeer killed = TestInvitation.create(tracker, "ephemeral", true).join("killed");
+        for (TestPeer peer : List.of(publisher, killed))
+            TestRollout.subscribe(peer, "publisher/app:latest").is(204);
+        TestRollout rollout = TestRollout.start(publisher, "app", 1, Map.of());
+        rollout.report(publisher, "live");
+        assertThat(rollout.read().text("status")).isEqualTo("running");
+
+        letLeasesEnd();
+
+        assertThat(rollout.read().text("status")).isEqualTo("complete");
+        assertThat(rollout.subscribers()).hasSize(1);
+    }
+
     private void signInWithVersion(TestPeer peer, String version) {
         Map<String, Object> request = peer.signIn("sign-in", peer.challenge("sign-in"), 0, 0);
         request.put("agentVersion", version);
