@@ -20,7 +20,6 @@ final class GrowthScenario {
 
     private static final String HEADER =
             "subscribers  agents   join s  rollout s  |  each: events  keep-alives  join ms  rollout ms  total ms";
-    private static final String ROW = "%11d  %-7s  %6.1f  %9.1f  |  %12.1f  %11.1f  %7.2f  %10.2f  %8.2f%n";
 
     private final Target target;
     private final ProcessTimes times = new ProcessTimes();
@@ -36,14 +35,18 @@ final class GrowthScenario {
     void run(List<String> fleets) throws IOException, InterruptedException, GeneralSecurityException {
         new Fleet(target).join(RESIDENTS, RolloutPeer::openIdleStream);
         out.println(HEADER);
-        for (String fleet : fleets)
-            measure(Integer.parseInt(fleet.replace(":earlier", "")), fleet.endsWith(":earlier"));
+        List<RolloutPeer> previous = List.of();
+        for (String description : fleets) {
+            Fleet fleet = new Fleet(target);
+            fleet.forEach(previous, RolloutPeer::leave);
+            previous = measure(
+                    fleet, Integer.parseInt(description.replace(":earlier", "")), description.endsWith(":earlier"));
+        }
         out.println("load average: " + ProcessTimes.loadAverage());
     }
 
-    private void measure(int size, boolean isEarlier)
+    private List<RolloutPeer> measure(Fleet fleet, int size, boolean isEarlier)
             throws IOException, InterruptedException, GeneralSecurityException {
-        Fleet fleet = new Fleet(target);
         Player publisher = fleet.joinPublisher();
         Sample start = sample();
         List<RolloutPeer> peers = fleet.join(size, peer -> {
@@ -59,7 +62,7 @@ final class GrowthScenario {
         }
         Sample live = sample();
         out.printf(
-                ROW,
+                "%11d  %-7s  %6.1f  %9.1f  |  %12.1f  %11.1f  %7.2f  %10.2f  %8.2f%n",
                 size,
                 isEarlier ? "earlier" : "current",
                 joined.wallSeconds() - start.wallSeconds(),
@@ -69,7 +72,7 @@ final class GrowthScenario {
                 (joined.processorMillis() - start.processorMillis()) / size,
                 (live.processorMillis() - joined.processorMillis()) / size,
                 (live.processorMillis() - start.processorMillis()) / size);
-        fleet.forEach(peers, RolloutPeer::leave);
+        return peers;
     }
 
     private record Sample(double wallSeconds, double processorMillis) {}
