@@ -10,6 +10,12 @@ tests:
         values: 1x88 0 0
       - series: 'fileswarm_rollouts{phase="halted",instance="a"}'
         values: 0x90
+      - series: 'fileswarm_rollout_oldest_seconds{phase="paused"}'
+        values: 9000+60x90
+      - series: 'fileswarm_rollout_oldest_seconds{phase="rolling"}'
+        values: 0+60x90
+      - series: 'fileswarm_rollout_stuck_subscribers'
+        values: 0x88 1 1
       - series: 'fileswarm_agent_tracker_connected'
         values: 1x90
       - series: 'fileswarm_agent_ready'
@@ -36,6 +42,10 @@ tests:
         values: 1x90
       - series: 'fileswarm_rollouts{phase="halted",instance="b"}'
         values: 1x90
+      - series: 'fileswarm_rollout_oldest_seconds{phase="rolling"}'
+        values: 7000+60x90
+      - series: 'fileswarm_rollout_stuck_subscribers'
+        values: 1x90
       - series: 'fileswarm_agent_tracker_connected'
         values: 0x90
       - series: 'fileswarm_agent_ready'
@@ -52,6 +62,8 @@ tests:
         exp_samples:
           - { labels: '{alertname="FileswarmTrackerDown"}', value: 1 }
           - { labels: '{alertname="FileswarmRolloutHalted"}', value: 1 }
+          - { labels: '{alertname="FileswarmRolloutSlow"}', value: 1 }
+          - { labels: '{alertname="FileswarmRolloutStuck"}', value: 1 }
           - { labels: '{alertname="FileswarmAgentDown"}', value: 1 }
           - { labels: '{alertname="FileswarmAgentDisconnected"}', value: 1 }
           - { labels: '{alertname="FileswarmAgentNotReady"}', value: 1 }

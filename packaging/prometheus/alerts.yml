@@ -16,6 +16,20 @@ groups:
           severity: warning
         annotations:
           summary: 'A rollout has halted. Run "fileswarm rollout list".'
+      - alert: FileswarmRolloutSlow
+        expr: max by (job, phase) (fileswarm_rollout_oldest_seconds{phase!="paused"}) > 7200
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A rollout that began over two hours ago is still in {{ $labels.phase }}.'
+      - alert: FileswarmRolloutStuck
+        expr: max by (job) (fileswarm_rollout_stuck_subscribers) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A machine went offline while switching, and holds up its batch.'
 
   - name: fileswarm-agent
     rules:
