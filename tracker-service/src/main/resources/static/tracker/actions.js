@@ -4,15 +4,7 @@ import { confirmAction } from '/kit/dialog.js';
 import { attempt } from '/kit/toast.js';
 import { request } from './api.js';
 
-/** @import { Offer, Rollout } from './api.js' */
-
-/** @param {string} name */
-export function ban(name) {
-  const text = `${name} loses access, and so does every other name with the same key. You can lift the ban later.`;
-  return confirmed({ title: `Ban ${name}?`, text, action: 'Ban', danger: true }, `Banned ${name}.`, () =>
-    request('PUT', ['bans', name]),
-  );
-}
+/** @import { Invitation, Offer, Rollout } from './api.js' */
 
 /** @param {string} name */
 export function liftBan(name) {
@@ -22,11 +14,11 @@ export function liftBan(name) {
   );
 }
 
-/** @param {string} name */
-export function removeMember(name) {
-  const text = 'This frees the name and deletes its offers, artifacts and messages from the tracker. The machine can join again unless it is banned.';
-  return confirmed({ title: `Remove ${name}?`, text, action: 'Remove', danger: true }, `Removed ${name}.`, () =>
-    request('DELETE', ['peers', name]),
+/** @param {Invitation} invitation */
+export function revokeInvitation({ id }) {
+  const text = 'No further machine can join with its link. Machines that have joined stay.';
+  return confirmed({ title: `Revoke invitation ${id}?`, text, action: 'Revoke', danger: true }, `Revoked invitation ${id}.`, () =>
+    request('DELETE', ['invitations', id]),
   );
 }
 
@@ -51,7 +43,18 @@ export function removeArtifact(owner, name) {
 
 /** @param {Rollout} rollout */
 export function retryRollout({ owner, name, tag }) {
-  return attempt(() => request('POST', ['rollouts', owner, name, tag, 'retry']), 'The failed machines are trying again.');
+  return attempt(() => request('POST', ['rollouts', owner, name, tag, 'retry']), 'The rollout is trying again.');
+}
+
+/** @param {Rollout} rollout */
+export function promoteRollout({ owner, name, tag, version }) {
+  const text = `The remaining subscribers of ${owner}/${name}:${tag} then switch to it.`;
+  return confirmed({ title: `Promote version ${version}?`, text, action: 'Promote' }, `Promoted version ${version}.`, async () => {
+    const path = ['rollouts', owner, name, tag];
+    const current = await request('GET', path);
+    if (current.version !== version) throw new Error(`The tag has moved to version ${current.version}. Check its canaries first.`);
+    await request('POST', [...path, 'promote']);
+  });
 }
 
 /**
@@ -60,6 +63,6 @@ export function retryRollout({ owner, name, tag }) {
  * @param {() => Promise<unknown>} action
  * @returns {Promise<boolean>} whether the user confirmed and the action succeeded
  */
-async function confirmed(question, successText, action) {
+export async function confirmed(question, successText, action) {
   return (await confirmAction(question)) && attempt(action, successText);
 }

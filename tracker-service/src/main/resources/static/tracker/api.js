@@ -13,8 +13,62 @@ import { Store } from '/kit/store.js';
 /** @typedef {{holders: number, completeHolders: number}} Content */
 /** @typedef {{number: number, size: number, files: number, time: string, message: string, completeCopies: number}} Version */
 /** @typedef {{name: string, version: Version}} Tag */
-/** @typedef {{owner: string, name: string, latest?: Tag, newest?: Version}} Artifact */
+/** @typedef {{owner: string, name: string, latest?: Tag, newest?: Version, private?: boolean}} Artifact */
 /** @typedef {'failed' | 'live' | 'staged' | 'downloading' | 'waiting' | 'offline'} SubscriberState */
+/** @typedef {'staging' | 'canary' | 'paused' | 'rolling' | 'released' | 'halted'} Phase */
+/** @typedef {{name: string, stale?: boolean}} Reader */
+/** @typedef {{id: string, time: string, action: string, actor: string, address?: string, subject: string, detail?: string}} AuditEntry */
+/** @typedef {{tag: string, state: SubscriberState, liveVersion?: number, reason?: string, updatedAt?: string}} Report */
+/** @typedef {{member: Member, invitation?: Invitation, owns: string[], writes: string[], reports: Report[]}} MemberDetails */
+/** @typedef {{invitation: Invitation, secret: string, link?: string}} NewInvitation */
+/** @typedef {Peer & MemberFields} Member */
+
+/**
+ * @typedef {object} MemberFields what only operators see of a machine
+ * @property {string} [key]
+ * @property {boolean} banned
+ * @property {boolean} ephemeral
+ * @property {string[]} groups
+ * @property {string} [site]
+ * @property {string} [agentVersion]
+ * @property {boolean} outdated
+ * @property {'reachable' | 'unreachable' | 'not-listening' | 'unknown'} reachability
+ * @property {number} [freeDiskBytes]
+ * @property {string} [invitation]
+ * @property {string} [joinedFrom]
+ * @property {string[]} subscriptions
+ */
+
+/**
+ * @typedef {object} Invitation
+ * @property {string} id
+ * @property {'usable' | 'expired' | 'used-up' | 'revoked'} state
+ * @property {boolean} standing
+ * @property {number} used
+ * @property {number} [uses]
+ * @property {string} createdAt
+ * @property {string} [expiresAt]
+ * @property {string[]} groups
+ * @property {string} [site]
+ * @property {boolean} ephemeral
+ * @property {boolean} reusableNames
+ * @property {string} [note]
+ */
+
+/**
+ * @typedef {object} Move
+ * @property {number} counter
+ * @property {number} version
+ * @property {Record<string, string>} attributes
+ * @property {string} signer
+ * @property {string} [startedAt]
+ * @property {Phase} phase
+ * @property {'good' | 'failed' | 'unfinished'} outcome
+ * @property {number} subscribers
+ * @property {number} live
+ * @property {number} failed
+ * @property {boolean} removed
+ */
 
 /**
  * @typedef {object} Rollout
@@ -22,10 +76,21 @@ import { Store } from '/kit/store.js';
  * @property {string} name
  * @property {string} tag
  * @property {number} version
+ * @property {number} counter
  * @property {number} [previous]
  * @property {string} [canary]
  * @property {boolean} together
- * @property {'staging' | 'canary' | 'released' | 'halted'} phase
+ * @property {string} [canaryGroup]
+ * @property {string} [batch]
+ * @property {number} [batchSize]
+ * @property {boolean} pause
+ * @property {boolean} rollback
+ * @property {string} signer
+ * @property {number} switching
+ * @property {number} stuck
+ * @property {number} lost
+ * @property {Phase} phase
+ * @property {Phase} [haltedIn]
  * @property {'running' | 'complete' | 'failed'} status
  * @property {number} attempt
  * @property {string} startedAt
@@ -41,6 +106,7 @@ import { Store } from '/kit/store.js';
  * @property {SubscriberState} state
  * @property {boolean} online
  * @property {boolean} canary
+ * @property {boolean} switching
  * @property {number} [liveVersion]
  * @property {number} [bytesDone]
  * @property {number} [bytesTotal]
@@ -78,10 +144,10 @@ export function statusOf(error) {
 /**
  * @param {'GET' | 'POST' | 'PUT' | 'DELETE'} method
  * @param {string[]} path the segments below /api/v1
- * @param {{params?: Params, signal?: AbortSignal, bearer?: string | null}} [options]
+ * @param {{params?: Params, json?: object, signal?: AbortSignal, bearer?: string | null}} [options]
  * @returns {Promise<any>} the response's JSON, if any
  */
-export async function request(method, path, { params = {}, signal, bearer = token.value } = {}) {
+export async function request(method, path, { params = {}, json, signal, bearer = token.value } = {}) {
   const given = Object.entries(params).filter(([, value]) => (value ?? '') !== '');
   const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
   const timeout = AbortSignal.timeout(TIMEOUT_MILLIS);
@@ -90,7 +156,8 @@ export async function request(method, path, { params = {}, signal, bearer = toke
   try {
     response = await fetch(`/api/v1/${path.map(encodeURIComponent).join('/')}?${query}`, {
       method,
-      headers: bearer ? { Authorization: `Bearer ${bearer}` } : {},
+      headers: { ...(bearer && { Authorization: `Bearer ${bearer}` }), ...(json && { 'Content-Type': 'application/json' }) },
+      body: json && JSON.stringify(json),
       signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
     });
     text = await response.text();
@@ -101,6 +168,20 @@ export async function request(method, path, { params = {}, signal, bearer = toke
   const body = text && response.headers.get('Content-Type')?.includes('json') ? JSON.parse(text) : undefined;
   if (!response.ok) throw new ApiError(body?.detail ?? `The tracker answered with status ${response.status}.`, response.status);
   return body;
+}
+
+/**
+ * @param {string[]} path
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<any>} the resource, or null if the tracker does not have it
+ */
+export async function find(path, signal) {
+  try {
+    return await request('GET', path, { signal });
+  } catch (error) {
+    if (statusOf(error) === 404) return null;
+    throw error;
+  }
 }
 
 /**

@@ -8,8 +8,13 @@ import { Disconnected, Empty, Loading } from '/kit/status.js';
 import { statusOf } from './api.js';
 import { ArtifactView } from './artifact.js';
 import { ArtifactsView } from './artifacts.js';
+import { AuditView } from './audit.js';
 import { FilesView } from './files.js';
+import { GroupsView } from './groups.js';
+import { InvitationsView } from './invitations.js';
 import { JoinView } from './join.js';
+import { MEMBER_SECTIONS } from './member-parts.js';
+import { MemberView } from './member.js';
 import { MembersView } from './members.js';
 import { OverviewView } from './overview.js';
 import { RolloutView } from './rollout.js';
@@ -25,7 +30,10 @@ const SECTIONS = [
   { label: 'Artifacts', icon: 'package', path: 'artifacts' },
   { label: 'Files', icon: 'file', path: 'files' },
   { label: 'Members', icon: 'people', path: 'members' },
+  { label: 'Audit', icon: 'clock', path: 'audit' },
 ];
+
+const OPERATOR_VIEWS = ['members/1', 'groups/0', 'invitations/0', 'audit/0'];
 
 function App() {
   useRoute();
@@ -37,11 +45,13 @@ function Dashboard() {
   const { path } = useRoute();
   const { data: session, error, refresh, isSignedIn } = useSessionPoll();
   const [section = ''] = path;
-  const nav = SECTIONS.map((item) => ({ ...item, href: href([item.path]), current: item.path === section }));
+  const mayOpen = (/** @type {string[]} */ route) => session?.overview?.operator || !OPERATOR_VIEWS.includes(shapeOf(route));
+  const current = MEMBER_SECTIONS.some((item) => item.path === section) ? 'members' : section;
+  const nav = SECTIONS.filter((item) => mayOpen([item.path])).map((item) => ({ ...item, href: href([item.path]), current: item.path === current }));
 
   function content() {
     if (!session) return html`<${ViewHeader} title="Tracker" />${!error && html`<${Loading} what="the tracker" />`}`;
-    if (!session.overview || section === 'sign-in') return html`<${SignInView} tracker=${session.tracker} onSignIn=${refresh} />`;
+    if (!session.overview || section === 'sign-in' || !mayOpen(path)) return html`<${SignInView} tracker=${session.tracker} onSignIn=${refresh} />`;
     return html`<${SessionContext.Provider} key=${`${isSignedIn}/${path.join('/')}`} value=${session}>${view(path)}<//>`;
   }
 
@@ -57,10 +67,18 @@ function Dashboard() {
   `;
 }
 
+/**
+ * @param {string[]} path
+ * @returns {string} the first segment and the number of further ones, such as "artifacts/2"
+ */
+function shapeOf([section = '', ...rest]) {
+  return `${section}/${rest.length}`;
+}
+
 /** @param {string[]} path */
-function view([section = '', ...rest]) {
-  const [owner, name, tag] = rest;
-  switch (`${section}/${rest.length}`) {
+function view(path) {
+  const [, owner, name, tag] = path;
+  switch (shapeOf(path)) {
     case '/0':
       return html`<${OverviewView} />`;
     case 'rollouts/0':
@@ -75,6 +93,14 @@ function view([section = '', ...rest]) {
       return html`<${FilesView} />`;
     case 'members/0':
       return html`<${MembersView} />`;
+    case 'members/1':
+      return html`<${MemberView} name=${path[1]} />`;
+    case 'groups/0':
+      return html`<${GroupsView} />`;
+    case 'invitations/0':
+      return html`<${InvitationsView} />`;
+    case 'audit/0':
+      return html`<${AuditView} />`;
     default:
       return html`
         <${ViewHeader} title="Not found" />

@@ -1,4 +1,4 @@
-// One artifact: its tags with their rollouts, and its versions.
+// One artifact: its tags with their rollouts, its readers, and its versions.
 
 import { CopyButton } from '/kit/copy.js';
 import { shellWord } from '/kit/format.js';
@@ -8,9 +8,10 @@ import { href, navigate } from '/kit/router.js';
 import { Card, ViewHeader } from '/kit/shell.js';
 import { Empty } from '/kit/status.js';
 import { removeArtifact } from './actions.js';
-import { statusOf } from './api.js';
+import { statusOf, token } from './api.js';
 import { versionColumns } from './artifacts.js';
 import { describeLength, ListTable, Pending, useList } from './list.js';
+import { Readers } from './readers.js';
 import { RolloutTable } from './rollouts.js';
 import { useSession } from './session.js';
 
@@ -58,6 +59,7 @@ export function ArtifactView({ owner, name }) {
         empty=${html`<${Empty} icon="rollout" title="No tags">Machines can subscribe only to a tag. The next push sets one.<//>`}
       />
     <//>
+    ${token.value && html`<${Readers} owner=${owner} name=${name} />`}
     <${Card} title="Versions" flush>
       <${ListTable}
         label="Versions"

@@ -9,6 +9,7 @@ import { Card, ViewHeader } from '/kit/shell.js';
 import { Empty } from '/kit/status.js';
 import { Copies } from './copies.js';
 import { describeLength, ListTable, useList } from './list.js';
+import { PrivateBadge } from './readers.js';
 
 /** @import { Column } from '/kit/table.js' */
 /** @import { Artifact, Version } from './api.js' */
@@ -64,7 +65,8 @@ const COLUMNS = [
     key: 'name',
     label: 'Name',
     sort: fullName,
-    render: (artifact) => html`<a href=${link(artifact)}><span class="muted">${artifact.owner}/</span><bdi>${artifact.name}</bdi></a>`,
+    render: (artifact) =>
+      html`<a href=${link(artifact)}><span class="muted">${artifact.owner}/</span><bdi>${artifact.name}</bdi></a> ${artifact.private && html`<${PrivateBadge} />`}`,
   },
   { key: 'version', label: 'Version', width: '5rem', align: 'end', render: (artifact) => `v${currentVersion(artifact).number}` },
   ...versionColumns(currentVersion),

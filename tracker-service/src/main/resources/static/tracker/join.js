@@ -46,7 +46,7 @@ export function AddMachine({ tracker }) {
   const link = tracker.open && location.protocol === 'http:' ? parseLink('') : null;
   if (!link) {
     return html`
-      <p>The tracker prints its join link when it starts. Open that link in a browser to get a line that installs Fileswarm and joins.</p>
+      <p>A machine needs a join link, which an operator creates as an <a href="#/invitations">invitation</a>. Open that link in a browser to get a line that installs Fileswarm and joins.</p>
       <p>Where Fileswarm is already installed, run this with the link:</p>
       <${Command} text="fileswarm join 'LINK'" />
     `;
@@ -55,6 +55,19 @@ export function AddMachine({ tracker }) {
     <${JoinCommands} link=${link} />
     ${LOOPBACK.test(location.hostname) &&
     html`<p class="muted">This address works only on the tracker's machine. For others, start the tracker with <kbd>--bind 0.0.0.0</kbd> and use the link that it prints.</p>`}
+  `;
+}
+
+/** @param {{created: import('./api.js').NewInvitation}} props */
+export function InvitationCommands({ created }) {
+  const given = created.link ? new URL(created.link) : null;
+  const link = given ? parseLink(given.hash, given) : parseLink(`#.${created.secret}`);
+  return html`
+    ${link && html`<${JoinCommands} link=${link} />`}
+    <div id="join-link" class="step">
+      <p><b>In a container or CI job.</b> Set <kbd>FILESWARM_JOIN_LINK</kbd> to the link.</p>
+      <${Command} text=${link?.text ?? created.link ?? `${location.origin}#.${created.secret}`} label="Copy link" />
+    </div>
   `;
 }
 
@@ -78,10 +91,11 @@ function JoinCommands({ link }) {
 
 /**
  * @param {string} fragment
- * @returns {JoinLink | null} null unless the page's address and the fragment make a complete join link
+ * @param {URL | Location} [address]
+ * @returns {JoinLink | null} null unless the address and the fragment make a complete join link
  */
-function parseLink(fragment) {
-  const { protocol, hostname, port } = location;
+function parseLink(fragment, address = location) {
+  const { protocol, hostname, port } = address;
   const parts = FRAGMENT.exec(fragment);
   if (!parts || !HOST.test(hostname)) return null;
   // The agent's default port is not the scheme's, so the port is always spelled out.

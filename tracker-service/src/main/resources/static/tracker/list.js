@@ -22,7 +22,6 @@ import { readList, statusOf } from './api.js';
 
 const REFRESH_MILLIS = 3_000;
 
-/** A longer list grows by this many items whenever the user reaches its end. */
 const BATCH_SIZE = 100_000;
 
 /**
@@ -31,11 +30,12 @@ const BATCH_SIZE = 100_000;
  * @template T
  * @param {string[] | null} path null for a list that the user may not read, which stays empty
  * @param {Params} [params]
+ * @param {number} [batchSize] a longer list grows by this many items whenever the user reaches its end
  * @returns {List<T>}
  */
-export function useList(path, params = {}) {
+export function useList(path, params = {}, batchSize = BATCH_SIZE) {
   const query = JSON.stringify([path, params]);
-  const reading = useMemo(() => ({ maxItems: BATCH_SIZE, shownItems: 0 }), [query]);
+  const reading = useMemo(() => ({ maxItems: batchSize, shownItems: 0 }), [query]);
   const [partial, setPartial] = useState({ reading, items: /** @type {T[] | undefined} */ (undefined) });
 
   /**
@@ -57,7 +57,7 @@ export function useList(path, params = {}) {
 
   function loadMore() {
     if (!data?.hasMore || reading.maxItems > data.items.length) return;
-    reading.maxItems = data.items.length + BATCH_SIZE;
+    reading.maxItems = data.items.length + batchSize;
     refresh();
   }
 

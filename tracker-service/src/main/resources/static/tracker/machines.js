@@ -11,6 +11,7 @@ import { Card, Facts } from '/kit/shell.js';
 import { Badge, Empty, Progress } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { lastLine } from './reasons.js';
+import { useSession } from './session.js';
 import { progressOf, STATE_ORDER, StateBadge, STATES } from './states.js';
 
 /** @import { Column } from '/kit/table.js' */
@@ -47,7 +48,7 @@ const COLUMNS = [
 /** @returns {(peer: string) => string} builds the URL that opens a machine's details over the current view */
 export function useMachineLink() {
   const { path, params } = useRoute();
-  return (peer) => href(path, { ...Object.fromEntries(params), machine: peer });
+  return (peer) => href(path, { ...Object.fromEntries(params), tab: null, machine: peer });
 }
 
 /** @param {{machines: Subscriber[]}} props in the order of their names */
@@ -164,7 +165,12 @@ function MachineTable({ machines }) {
 /** @param {{machine: Subscriber}} props */
 function MachineDialog({ machine }) {
   const { peer, state, online, canary, liveVersion, bytesDone = 0, bytesTotal, bytesReceived, reason, updatedAt } = machine;
+  const { operator } = useSession().overview;
   const close = () => setParams({ machine: null });
+  const actions = html`
+    ${operator && html`<a class="button" href=${href(['members', peer])}>Open machine</a>`}
+    <button type="button" onClick=${close}>Close</button>
+  `;
   const facts = [
     ['State', html`<${StateBadge} state=${state} />`],
     ['Connection', online ? 'Online' : 'Offline'],
@@ -175,7 +181,7 @@ function MachineDialog({ machine }) {
     updatedAt && ['Last report', ago(updatedAt)],
   ];
   return html`
-    <${Dialog} title=${peer} wide=${Boolean(reason)} onClose=${close} actions=${html`<button type="button" onClick=${close}>Close</button>`}>
+    <${Dialog} title=${peer} wide=${Boolean(reason)} onClose=${close} actions=${actions}>
       <${Facts} items=${facts} />
       ${reason && html`<p class="reason full mono" dir="auto" tabindex="0">${reason}</p>`}
     <//>
@@ -195,6 +201,8 @@ function detailOf(machine) {
   const { state, reason, liveVersion, bytesPerSecond = 0 } = machine;
   if (state === 'downloading') return `${percent(progressOf(machine))} · ${rate(bytesPerSecond)}`;
   if (state === 'failed' && reason) return lastLine(reason);
+  if (machine.switching) return machine.online ? 'Switching' : 'Went offline while switching';
+  if (state === 'waiting' && reason) return lastLine(reason);
   if (state === 'staged') return 'Ready to switch';
   return liveVersion ? `Runs v${liveVersion}` : 'No version yet';
 }

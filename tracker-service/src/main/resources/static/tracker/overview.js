@@ -5,6 +5,7 @@ import { html } from '/kit/preact.js';
 import { href } from '/kit/router.js';
 import { Card, Facts, Stat, Stats, ViewHeader } from '/kit/shell.js';
 import { currentVersion } from './artifacts.js';
+import { InviteButton } from './invite.js';
 import { AddMachine } from './join.js';
 import { useList } from './list.js';
 import { RolloutTable } from './rollouts.js';
@@ -45,7 +46,7 @@ export function OverviewView() {
     <${Card} title="Rollouts" flush actions=${(rollouts.items?.length ?? 0) > MAX_ROLLOUTS && html`<a href=${href(['rollouts'])}>Show all</a>`}>
       <${RolloutTable} list=${rollouts} maxRows=${MAX_ROLLOUTS} />
     <//>
-    <${Card} title="Add a machine"><${AddMachine} tracker=${tracker} /><//>
+    <${Card} title="Add a machine" actions=${overview.operator && html`<${InviteButton} />`}><${AddMachine} tracker=${tracker} /><//>
     <${Card} title="This tracker"><${Facts} items=${facts} /><//>
   `;
 }

@@ -1,22 +1,24 @@
-// One rollout, live: failures first, then the totals, then every machine.
+// One rollout, live: failures first, then the totals, then every machine or the tag's history.
 
 import { Command, CopyButton } from '/kit/copy.js';
-import { ago, count, number, rate, shellWord, size } from '/kit/format.js';
+import { ago, count, number, percent, rate, shellWord, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { sortBy } from '/kit/order.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
-import { href } from '/kit/router.js';
-import { Card, Facts, ViewHeader } from '/kit/shell.js';
+import { href, useRoute } from '/kit/router.js';
+import { Card, Facts, Tabs, ViewHeader } from '/kit/shell.js';
 import { Empty, Notice } from '/kit/status.js';
-import { retryRollout } from './actions.js';
+import { promoteRollout, retryRollout } from './actions.js';
 import { readList, request, statusOf } from './api.js';
 import { Copies } from './copies.js';
+import { History } from './history.js';
 import { Pending } from './list.js';
 import { Machines, useMachineLink } from './machines.js';
 import { excerpt } from './reasons.js';
 import { useSession } from './session.js';
-import { RolloutBadge, StateBar } from './states.js';
+import { progressOf, RolloutBadge, StateBar } from './states.js';
+import { Steps } from './steps.js';
 
 /** @import { Rollout, Subscriber } from './api.js' */
 
@@ -27,6 +29,8 @@ const MAX_NAMES_PER_REASON = 8;
 /** @param {{owner: string, name: string, tag: string}} props */
 export function RolloutView({ owner, name, tag }) {
   const { data, error, refresh } = usePoll((signal) => load(['rollouts', owner, name, tag], signal), REFRESH_MILLIS);
+  const { operator } = useSession().overview;
+  const { path, params } = useRoute();
   const title = `${owner}/${name}:${tag}`;
   const crumbs = [{ label: 'Rollouts', href: href(['rollouts']) }];
   if (!data || statusOf(error) === 404) {
@@ -38,18 +42,34 @@ export function RolloutView({ owner, name, tag }) {
 
   const { rollout, machines } = data;
   const subscribe = `fileswarm subscribe ${shellWord(title)} --into FOLDER`;
+  const showsHistory = params.get('tab') === 'history';
+  const tabs = [
+    { label: 'Machines', href: href(path), current: !showsHistory },
+    { label: 'History', href: href(path, { tab: 'history' }), current: showsHistory },
+  ];
+
+  function details() {
+    if (showsHistory) return html`<${History} rollout=${rollout} />`;
+    if (machines.length > 0) return html`<${Machines} machines=${machines} />`;
+    return html`<${Card} flush>
+      <${Empty} icon="machine" title="No machine subscribes to this tag">Run this on each machine that should follow it.<${Command} text=${subscribe} /><//>
+    <//>`;
+  }
+
   return html`
     <${ViewHeader} title=${title} crumbs=${crumbs} badge=${html`<${RolloutBadge} rollout=${rollout} />`} subtitle=${describePhase(rollout)}>
+      ${operator &&
+      rollout.phase === 'paused' &&
+      html`<button type="button" class="primary" onClick=${() => promoteRollout(rollout).then(refresh)}><${Icon} name="play" />Promote</button>`}
       <a class="button" href=${href(['artifacts', owner, name])}><${Icon} name="package" />Versions</a>
       <${CopyButton} label="Copy subscribe command" text=${subscribe} />
     <//>
     ${rollout.status === 'failed' && html`<${Failures} rollout=${rollout} machines=${machines} onRetry=${refresh} />`}
+    ${rollout.stuck > 0 && html`<${Stuck} rollout=${rollout} machines=${machines} onRetry=${refresh} />`}
     <${Totals} rollout=${rollout} machines=${machines} />
-    ${machines.length > 0
-      ? html`<${Machines} machines=${machines} />`
-      : html`<${Card} flush>
-          <${Empty} icon="machine" title="No machine subscribes to this tag">Run this on each machine that should follow it.<${Command} text=${subscribe} /><//>
-        <//>`}
+    <${Commands} rollout=${rollout} reference=${shellWord(title)} />
+    <div class="sections"><${Tabs} label="Rollout" items=${tabs} /></div>
+    ${details()}
   `;
 }
 
@@ -71,24 +91,22 @@ async function load(path, signal) {
  * @param {Rollout} rollout
  * @returns {string}
  */
-function describePhase({ phase, status, version }) {
+function describePhase({ phase, status, version, pause }) {
   if (phase === 'halted') return `Halted. No further machine switches to version ${version}.`;
   if (phase === 'staging') return `All machines download version ${version} before any of them switches.`;
-  if (phase === 'canary') return `The canaries switch to version ${version} first. The others follow once all canaries are live.`;
+  if (phase === 'canary') return `The canaries switch to version ${version} first. ${pause ? 'The rollout then pauses' : 'The others follow once all canaries are live'}.`;
+  if (phase === 'paused') return `The canaries run version ${version}. Check them, then promote it or roll back.`;
+  if (phase === 'rolling') return `Machines switch to version ${version} in batches.`;
   if (status === 'complete') return `Version ${version} is live. Machines that are offline catch up when they return.`;
   return `Each machine switches to version ${version} as soon as it has downloaded it.`;
 }
 
 /** @param {{rollout: Rollout, machines: Subscriber[], onRetry: () => void}} props */
 function Failures({ rollout, machines, onRetry }) {
-  const { operator } = useSession().overview;
   const machineLink = useMachineLink();
   const failed = machines.filter((machine) => machine.state === 'failed');
   const byReason = Map.groupBy(failed, (machine) => machine.reason || 'The machine gave no reason.');
   const groups = sortBy([...byReason], ([, group]) => group.length, true);
-  const action = operator
-    ? html`<button type="button" onClick=${() => retryRollout(rollout).then(onRetry)}><${Icon} name="refresh" />Retry</button>`
-    : html`<a class="button" href=${href(['sign-in'], { next: location.hash })}>Sign in to retry</a>`;
 
   /** @param {[string, Subscriber[]]} group */
   const renderGroup = ([reason, group]) => html`
@@ -102,7 +120,7 @@ function Failures({ rollout, machines, onRetry }) {
   `;
   const title = failed.length > 0 ? `${count(failed.length, 'machine')} failed` : 'A machine failed and has since left the rollout';
   return html`
-    <${Notice} tone="danger" title=${title} actions=${action}>
+    <${Notice} tone="danger" title=${title} actions=${html`<${RetryButton} rollout=${rollout} onRetry=${onRetry} />`}>
       ${groups.slice(0, MAX_SHOWN_REASONS).map(renderGroup)}
       ${groups.length > MAX_SHOWN_REASONS &&
       html`<p class="failure">${count(groups.length - MAX_SHOWN_REASONS, 'more reason')}: open a failed machine below.</p>`}
@@ -112,17 +130,19 @@ function Failures({ rollout, machines, onRetry }) {
 
 /** @param {{rollout: Rollout, machines: Subscriber[]}} props */
 function Totals({ rollout, machines }) {
-  const { version, previous, canary, together, attempt, counts } = rollout;
+  const { version, previous, rollback, signer, attempt, counts } = rollout;
   const speed = machines.reduce((sum, machine) => sum + (machine.state === 'downloading' ? (machine.bytesPerSecond ?? 0) : 0), 0);
   const received = machines.reduce((sum, machine) => sum + (machine.bytesReceived ?? 0), 0);
-  const strategy = [canary && `Canary ${canary}`, together && 'Together'].filter(Boolean).join(', ');
+  const online = machines.filter((machine) => machine.online);
+  const downloaded = online.reduce((sum, machine) => sum + progressOf(machine), 0);
   const facts = [
     ['Version', previous ? `v${previous} → v${version}` : `v${version}`],
     ['Size', size(rollout.size)],
-    strategy && ['Strategy', strategy],
+    [rollback ? 'Rolled back by' : 'Moved by', signer],
     ['Started', ago(rollout.startedAt)],
     attempt > 0 && ['Retries', number(attempt)],
     ['Copies online', html`<${Copies} copies=${rollout.completeCopies} />`],
+    online.length > 0 && ['Downloaded', percent(downloaded / online.length)],
     received > 0 && ['Transferred', size(received)],
     counts.downloading > 0 && ['Total speed', rate(speed)],
   ];
@@ -133,6 +153,43 @@ function Totals({ rollout, machines }) {
         <${Facts} items=${facts} />
       </div>
       <${StateBar} counts=${counts} />
+      <${Steps} rollout=${rollout} machines=${machines} />
     <//>
   `;
+}
+
+/** @param {{rollout: Rollout, machines: Subscriber[], onRetry: () => void}} props */
+function Stuck({ rollout, machines, onRetry }) {
+  const machineLink = useMachineLink();
+  const stuck = machines.filter((machine) => machine.switching && !machine.online).slice(0, MAX_NAMES_PER_REASON);
+  const action = html`<${RetryButton} rollout=${rollout} onRetry=${onRetry} />`;
+  return html`<${Notice} tone="warning" title="${count(rollout.stuck, 'machine')} went offline while switching" actions=${action}>
+    The new version may be the cause. Each keeps its place in the batch until it returns or you retry.
+    <div class="failure row">${stuck.map(({ peer }) => html`<a href=${machineLink(peer)}>${peer}</a>`)}</div>
+  <//>`;
+}
+
+/** @param {{rollout: Rollout, onRetry: () => void}} props */
+function RetryButton({ rollout, onRetry }) {
+  const { operator } = useSession().overview;
+  return operator
+    ? html`<button type="button" onClick=${() => retryRollout(rollout).then(onRetry)}><${Icon} name="refresh" />Retry</button>`
+    : html`<a class="button" href=${href(['sign-in'], { next: location.hash })}>Sign in to retry</a>`;
+}
+
+/**
+ * A rollback is a signed move, which the tracker cannot make. So the page shows its command.
+ *
+ * @param {{rollout: Rollout, reference: string}} props
+ */
+function Commands({ rollout: { phase, status, stuck, previous, rollback }, reference }) {
+  const commands = [
+    phase === 'paused' && `fileswarm rollout promote ${reference}`,
+    (status === 'failed' || stuck > 0) && `fileswarm rollout retry ${reference}`,
+    rollback ? `fileswarm rollback ${reference} --further` : previous && `fileswarm rollback ${reference}`,
+  ].filter(Boolean);
+  if (commands.length === 0) return null;
+  return html`<${Card} title="Commands for the owner and writers">
+    <div class="columns">${commands.map((text) => html`<${Command} key=${text} text=${text} />`)}</div>
+  <//>`;
 }

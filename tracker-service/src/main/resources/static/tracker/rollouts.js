@@ -53,6 +53,7 @@ const DETAIL_COLUMNS = [
     align: 'end',
     render: ({ counts, subscribers }, isNarrow) => `${number(counts.live)} of ${number(subscribers)}${isNarrow ? ' live' : ''}`,
   },
+  { key: 'signer', label: 'By', width: '7rem', from: 1000, sort: (rollout) => rollout.signer, render: (rollout) => rollout.signer },
   {
     key: 'started',
     label: 'Started',

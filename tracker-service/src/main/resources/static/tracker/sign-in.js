@@ -24,7 +24,7 @@ export function SignInView({ tracker, onSignIn }) {
   }
 
   const purpose = tracker.open
-    ? 'Operators can ban and remove members, remove files and artifacts, and retry rollouts.'
+    ? 'Operators can manage members, artifacts and rollouts, and read the audit log.'
     : 'This tracker is for members only.';
   return html`
     <div class="single-column stack">

@@ -36,10 +36,12 @@ export function StateBadge({ state }) {
 }
 
 /** @param {{rollout: Rollout}} props */
-export function RolloutBadge({ rollout: { status, phase, subscribers } }) {
+export function RolloutBadge({ rollout: { status, phase, subscribers, stuck } }) {
   if (status === 'failed') return html`<${Badge} tone="danger" icon="close">${phase === 'halted' ? 'Halted' : 'Failed'}<//>`;
   if (status === 'complete') return html`<${Badge} tone="success" icon="check">Complete<//>`;
   if (subscribers === 0) return html`<${Badge}>No subscribers<//>`;
+  if (stuck > 0) return html`<${Badge} tone="warning" icon="warning">Stuck<//>`;
+  if (phase === 'paused') return html`<${Badge} tone="warning" icon="pause">Paused<//>`;
   const label = phase === 'staging' ? 'Staging' : phase === 'canary' ? 'Canary' : 'Running';
   return html`<${Badge} tone="info" icon="play">${label}<//>`;
 }

@@ -29,7 +29,12 @@ record RestPeer(String trackerUrl, String name, String token) {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     static RestPeer register(String trackerUrl, String name) {
-        JsonNode session = new RestPeer(trackerUrl, name, "").send("POST", "/peers", Map.of("name", name));
+        return register(trackerUrl, Map.of("name", name));
+    }
+
+    static RestPeer register(String trackerUrl, Map<String, String> fields) {
+        String name = fields.get("name");
+        JsonNode session = new RestPeer(trackerUrl, name, "").send("POST", "/peers", fields);
         return new RestPeer(trackerUrl, name, session.path("token").asString());
     }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /** The tracker's page in Chromium. The tests share one browser, one tracker and one agent, and each adds its own data. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -89,10 +90,10 @@ class TrackerPageTest {
         browser.await("input[name=token]").sendKeys(operatorToken, Keys.ENTER);
         browser.await("h1", "Members");
         browser.reload();
-        browser.await(ROW + " button", "Ban");
+        browser.await("button[aria-label='Ban ann']");
 
         browser.click("button", "Sign out");
-        browser.awaitGone(ROW + " button", "Ban");
+        browser.awaitGone(ROW + " button", "");
         assertThat(browser.run("return sessionStorage.length")).isEqualTo(0L);
     }
 
@@ -243,6 +244,156 @@ class TrackerPageTest {
     }
 
     @Test
+    void an_invitation_admits_machines_until_a_ban_revokes_it_and_the_log_shows_both() throws IOException {
+        signInAndOpen("invitations");
+        browser.click("button", "Invite machines");
+        fill("uses", "5");
+        fill("note", "<b>rack 7</b>");
+        fill("groups", "rack/7" + Keys.ENTER);
+        browser.await("dialog [role=alert]", "not a valid group name");
+        browser.assertPresentable("invite");
+        fill("groups", "@Rack7" + Keys.ENTER);
+        String link = browser.await("#join-link code").getText();
+        browser.await("dialog #join-installed code", link);
+        browser.assertPresentable("invitation");
+        browser.confirm("Done");
+
+        for (String name : List.of("stolen", "honest"))
+            network.home(name).run("join", link, "--name", name).expect(0);
+        assertThat(browser.await(ROW, "2 of 5 used").getText()).contains("<b>rack 7</b>", "@rack7");
+        browser.assertPresentable("invitations");
+
+        open("members/stolen");
+        browser.await(".chip", "@rack7");
+        browser.click(".view-header button", "Ban");
+        browser.await("dialog", "Also joined with it: honest.");
+        browser.click("dialog input[type=checkbox]");
+        browser.confirm("Ban");
+        browser.await(".view-header .badge", "Banned");
+        assertThat(network.home("thief").run("join", link, "--name", "thief").err())
+                .contains("revoked");
+
+        browser.click("nav a", "Audit");
+        browser.await("h1", "Audit log");
+        browser.await(ROW, "join stolen");
+        browser.assertPresentable("audit");
+        browser.await("select[aria-label=Action]").sendKeys("ban");
+        browser.awaitGone(ROW, "join stolen");
+        browser.click(ROW + " .cell-main", "ban stolen");
+        assertThat(browser.await("dialog").getText()).contains("(operator)", "127.0.0.1");
+    }
+
+    @Test
+    void the_standing_link_is_replaced_and_revoked() {
+        signInAndOpen("invitations");
+        browser.click("button", "Replace standing link");
+        browser.click("dialog .primary");
+        String link = browser.await("#join-link code").getText();
+        String id = browser.await("dialog h2", "Invitation ").getText().replace("Invitation ", "");
+        browser.confirm("Done");
+        browser.click("button[aria-label='Revoke " + id + "']");
+        browser.confirm("Revoke");
+        browser.await(".toast", "Revoked");
+        assertThat(network.home("late").run("join", link, "--name", "late").err())
+                .contains("revoked");
+    }
+
+    @Test
+    void machines_are_filtered_grouped_and_opened_and_old_agents_stand_out() throws IOException {
+        push("config", "first");
+        peer("edge-new", "99.0.0");
+        RestPeer old = peer("edge-old", "0.2.9");
+        old.subscribe("ann", "config");
+        old.report("failed", Map.of("reason", "<i>disk full</i>"));
+
+        signInAndOpen("members?q=edge-");
+        browser.await("h2", "2 machines");
+        browser.click(".table-header input[type=checkbox]");
+        browser.click(".tabs a", "Old agents");
+        browser.await("h2", "1 selected");
+        browser.await(ROW + " .badge", "Old: 0.2.9");
+        browser.click("button", "Add to group");
+        fill("group", "upgrade" + Keys.ENTER);
+        browser.await(".toast", "Added 1 machine to @upgrade");
+
+        browser.click(".tabs a", "Groups");
+        browser.click(ROW + " a", "@upgrade");
+        browser.await("h2", "1 machine");
+        browser.click(ROW + " a", "edge-old");
+        browser.await("[role=alert]", "older than the tracker");
+        browser.await(ROW, "<i>disk full</i>");
+        browser.assertPresentable("machine");
+        browser.click("button[aria-label='Remove from @upgrade']");
+        browser.confirm("Remove");
+        browser.await("main", "is in no group");
+
+        browser.click("button", "Sign out");
+        browser.await("h1", "Sign in");
+    }
+
+    @Test
+    void a_paused_rollout_shows_its_steps_and_commands_is_promoted_and_enters_the_history() throws IOException {
+        push("api", "first");
+        signInAndOpen("rollouts/ann/api/latest");
+        List<RestPeer> machines = subscribers("api-", 3, "api");
+        machines.forEach(machine -> machine.report("live", Map.of("liveVersion", 1)));
+        new RestPeer(network.trackerUrl(), "", operatorToken).send("PUT", "/members/api-1/groups/early", Map.of());
+        Path source = network.file("api/data.txt", 100, 2).getParent();
+        ann.run("push", source.toString(), "--canary", "@early", "--pause", "--batch", "1")
+                .expect(0);
+        machines.forEach(machine -> machine.report("staged", Map.of()));
+        browser.await(".steps .current", "1 switching");
+        machines.getFirst().report("live", Map.of("liveVersion", 2));
+
+        browser.await(".steps .current", "Pause");
+        browser.await(".steps .done", "Canaries: @early");
+        assertThat(browser.texts(".command code"))
+                .containsExactly("fileswarm rollout promote ann/api:latest", "fileswarm rollback ann/api:latest");
+        browser.assertPresentable("rollout-paused");
+
+        machines.subList(1, 3).forEach(machine -> machine.report("staged", Map.of())); // renews their leases
+        browser.click("button", "Promote");
+        browser.confirm("Promote");
+        browser.await(".steps .current", "0 of 2 live, 1 switching");
+        machines.forEach(machine -> machine.send("DELETE", "/sessions/current", Map.of()));
+        browser.await("[role=alert]", "1 machine went offline while switching");
+
+        ann.run("rollback", "api").expect(0);
+        browser.click(".tabs a", "History");
+        browser.await(ROW + "[aria-rowindex='2']", "Rollback to v1 by ann");
+        browser.await(ROW + "[aria-rowindex='4']", "Good");
+        browser.await(".command code", "--further");
+        browser.assertPresentable("history");
+    }
+
+    @Test
+    void an_operator_makes_an_artifact_private_and_edits_its_readers() throws IOException {
+        push("licensed", "first");
+        signInAndOpen("artifacts/ann/licensed");
+        browser.click("button", "Make private");
+        fill("readers", "no-such-machine" + Keys.ENTER);
+        browser.await("dialog [role=alert]", "no-such-machine");
+        fill("readers", "@legal" + Keys.ENTER);
+        browser.click("button", "Add readers");
+        fill("readers", "@research, @sales" + Keys.ENTER);
+        browser.awaitGone("dialog", "");
+        browser.click("button[aria-label='Remove reader @sales']");
+        browser.confirm("Remove");
+        browser.awaitGone(".chip", "@sales");
+        browser.assertPresentable("readers");
+        assertThat(ann.run("readers", "licensed").expect(0).out())
+                .contains("@legal", "@research")
+                .doesNotContain("@sales");
+
+        open("artifacts?q=licensed");
+        browser.await(ROW, "Private");
+        browser.click("button", "Sign out");
+        browser.await(".empty", "No artifact matches");
+        open("artifacts/ann/licensed");
+        browser.await(".empty", "Not found");
+    }
+
+    @Test
     void a_join_link_shows_its_command() throws IOException {
         String link = network.trackerUrl() + "/#." + "s".repeat(28);
         browser.open(link);
@@ -270,6 +421,16 @@ class TrackerPageTest {
         browser.await("input[name=token]").sendKeys(operatorToken, Keys.ENTER);
         browser.await("h1", "Overview");
         open(route);
+    }
+
+    private static void fill(String field, String keys) {
+        WebElement input = browser.await("dialog input[name=" + field + "]");
+        input.clear();
+        input.sendKeys(keys);
+    }
+
+    private static RestPeer peer(String name, String agentVersion) {
+        return RestPeer.register(network.trackerUrl(), Map.of("name", name, "agentVersion", agentVersion));
     }
 
     private static RestPeer peer(String name) {

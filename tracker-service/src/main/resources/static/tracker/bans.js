@@ -1,0 +1,47 @@
+// The list of bans, which includes machines that have left.
+
+import { moment } from '/kit/format.js';
+import { html, useMemo } from '/kit/preact.js';
+import { Card } from '/kit/shell.js';
+import { Empty } from '/kit/status.js';
+import { liftBan } from './actions.js';
+import { FormButton } from './forms.js';
+import { ListTable, useList } from './list.js';
+import { ban } from './lock-out.js';
+import { useSession } from './session.js';
+
+/** @import { Ban } from './api.js' */
+
+/** @param {Ban} row */
+const nameOf = (row) => row.name;
+
+/** @param {{q: string}} props */
+export function Bans({ q }) {
+  const { operator } = useSession().overview;
+  /** @type {import('./list.js').List<Ban>} */
+  const list = useList(['bans']);
+  const rows = useMemo(() => list.items?.filter(({ name }) => name.toLowerCase().includes(q.toLowerCase())), [list.items, q]);
+
+  /** @param {FormData} fields */
+  const banByName = (fields) => ban(String(fields.get('name')).trim()).then(list.refresh);
+
+  /** @param {Ban} banned */
+  const renderActions = ({ name }) =>
+    html`<button type="button" class="small" aria-label="Lift ban on ${name}" onClick=${() => liftBan(name).then(list.refresh)}>Lift ban</button>`;
+  /** @type {import('/kit/table.js').Column<Ban>[]} */
+  const columns = [
+    { key: 'name', label: 'Name', sort: nameOf, render: nameOf },
+    { key: 'since', label: 'Banned', sort: (row) => Date.parse(row.bannedAt), render: (row) => moment(row.bannedAt) },
+    ...(operator ? [{ key: 'actions', label: 'Actions', width: '6rem', actions: true, render: renderActions }] : []),
+  ];
+  const empty = html`<${Empty} icon="ban" title=${q ? 'No ban matches' : 'Nobody is banned'}>A banned key cannot sign in or download.<//>`;
+  const add = html`<${FormButton} title="Ban by name" icon="ban" action="Continue" onSubmit=${banByName}>
+    <p class="muted">This also works for a member that has already left.</p>
+    <label class="field">Name<input name="name" required autocomplete="off" /></label>
+  <//>`;
+  return html`
+    <${Card} title="Bans" actions=${operator && add} flush>
+      <${ListTable} label="Bans" list=${list} rows=${rows} rowKey=${nameOf} columns=${columns} defaultSort=${{ key: 'name' }} empty=${empty} />
+    <//>
+  `;
+}
