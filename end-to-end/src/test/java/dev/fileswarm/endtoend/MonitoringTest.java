@@ -50,7 +50,7 @@ class MonitoringTest {
     void an_agent_is_ready_from_its_first_successful_hook_until_its_version_is_gone() throws Exception {
         network.peer("mon-anna");
         Fileswarm anna = network.home("mon-anna");
-        Fileswarm web = start("mon-web", "");
+        Fileswarm web = start("mon-web", "site = \"berlin\"");
         assertThat(get("/ready").statusCode()).isEqualTo(200);
 
         Path into = network.folder("the \"live\" one");
@@ -66,7 +66,7 @@ class MonitoringTest {
                 .expect(0);
         assertThat(value("ready")).isOne();
         assertThat(value("subscription_state.*\"live\"}")).isOne();
-        assertThat(value("transfer_bytes_total.*\"received\".*")).isGreaterThan(100_000);
+        assertThat(value("transfer_bytes_total.*\"received\",site=\"berlin\"}")).isGreaterThan(100_000);
 
         assertThat(anna.run(
                                 "push",

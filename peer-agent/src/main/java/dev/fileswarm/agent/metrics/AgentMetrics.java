@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Turns the agent's state into metrics. Their names and labels are a public interface (docs/guides/monitoring.md). */
@@ -34,11 +35,13 @@ public final class AgentMetrics {
     private final AgentService agent;
     private final AgentMonitor monitor;
     private final BooleanSupplier isOnline;
+    private final Labels site;
 
-    public AgentMetrics(AgentService agent, AgentMonitor monitor, BooleanSupplier isOnline) {
+    public AgentMetrics(AgentService agent, AgentMonitor monitor, BooleanSupplier isOnline, Optional<String> site) {
         this.agent = agent;
         this.monitor = monitor;
         this.isOnline = isOnline;
+        this.site = site.map(name -> Labels.of("site", name)).orElse(Labels.EMPTY);
     }
 
     /** The subscriptions that keep the agent from being ready. */
@@ -73,9 +76,9 @@ public final class AgentMetrics {
                         "transfer_bytes",
                         "Bytes exchanged with other agents",
                         Map.of(
-                                Labels.of("direction", "sent"),
+                                site.add("direction", "sent"),
                                 traffic.upBytes(),
-                                Labels.of("direction", "received"),
+                                site.add("direction", "received"),
                                 traffic.downBytes())));
     }
 

@@ -85,7 +85,8 @@ public abstract class AgentCommand extends Command {
     }
 
     private MetricsServer serveMetrics(Agent agent, InetSocketAddress address) throws AgentException {
-        MetricsServer server = MetricsServer.start(address, new AgentMetrics(agent, agent.monitor(), agent::isOnline));
+        MetricsServer server = MetricsServer.start(
+                address, new AgentMetrics(agent, agent.monitor(), agent::isOnline, config().site()));
         say("the metrics are at " + server.url());
         return server;
     }
