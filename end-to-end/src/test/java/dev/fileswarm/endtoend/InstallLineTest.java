@@ -91,6 +91,15 @@ class InstallLineTest {
             browser.open(link + "';id;'");
             browser.await("#join-invalid");
             assertThat(browser.await("body").getText()).doesNotContain("curl", "fileswarm join");
+
+            browser.open(link.replaceFirst("#.*", "#/invitations"));
+            browser.await("input[name=token]")
+                    .sendKeys(tracker.await("operator +token ([^ ,]+)").group(1) + "\n");
+            browser.click("button", "Invite machines");
+            browser.click("dialog button", "Create invitation");
+            String invitation = browser.await("#join-link code").getText();
+            assertThat(invitation).isNotEqualTo(link);
+            assertThat(browser.await("#join-new code").getText()).isEqualTo(line.replace(link, invitation));
         }
     }
 }
