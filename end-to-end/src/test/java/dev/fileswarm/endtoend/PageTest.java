@@ -153,10 +153,13 @@ class PageTest {
         pick(notes.getParent());
         browser.click("dialog button", "Choose this folder");
         browser.await("dialog input[name=message]").sendKeys("First");
+        browser.await("dialog input[name=readers]").sendKeys("@editors");
         replaceText(browser.await("dialog input[name=name]"), "out*box");
         browser.await("dialog [role=alert]", "out*box");
         replaceText(browser.await("dialog input[name=name]"), "outbox");
         browser.await("dialog", "Pushed pete/outbox:v1");
+        browser.await("dialog", "Only its readers");
+        assertThat(paula.run("versions", "pete/outbox").status()).isNotZero();
         browser.click("dialog button", "Done");
         browser.await(ROW, "pete/outbox:v1");
         assertThat(browser.await(ROW, FILM).getText()).contains("Downloaded");
@@ -171,6 +174,11 @@ class PageTest {
         browser.click("nav a", "Transfers");
         browser.click("main a", "Uploads");
         assertThat(browser.await(ROW, "petes-notes.txt").getText()).contains("paula");
+
+        String uploads = browser.url();
+        browser.open(uploads.replaceFirst("#.*", "#/browse/pete/outbox"));
+        browser.await(".notice", "Readers: the owner, the writers, @editors.");
+        browser.open(uploads);
         checkLook("agent-uploads");
     }
 

@@ -49,6 +49,8 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
 
     record Artifact(List<ArtifactVersion> versions, List<ArtifactTag> tags) {}
 
+    record Readers(boolean isPrivate, List<String> names) {}
+
     /** A folder of a version; the empty path is its root. */
     record TreeQuery(String reference, String folder) {
         TreeQuery {
@@ -88,6 +90,7 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         api.call("gateway/links", LinkTarget.class, target -> agent.gateway().link(target.toRequest()));
         api.query("artifacts", monitor::artifacts);
         api.call("artifact", String.class, this::artifact);
+        api.call("readers", String.class, this::readers);
         api.stream("tree", TreeQuery.class, (query, _, _) -> tree(query));
         api.stream("changes", ChangesQuery.class, (query, _, _) -> changes(query));
     }
@@ -98,6 +101,13 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         } catch (IllegalArgumentException e) {
             throw new AgentException(ErrorCode.BAD_CONTENT_ID, String.valueOf(e.getMessage()), "");
         }
+    }
+
+    private Readers readers(String artifact) throws AgentException, IOException {
+        return agent.readers()
+                .findNames(artifact)
+                .map(names -> new Readers(true, names))
+                .orElseGet(() -> new Readers(false, List.of()));
     }
 
     private Artifact artifact(String name) throws AgentException, IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.page;
 
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentMonitor;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The routes of the Sharing view: what this machine serves, and adding to or removing from it. */
 @NullMarked
@@ -61,8 +63,12 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         }
     }
 
-    /** A folder or file to publish as {@code NAME[:TAG]}. */
-    record Push(String path, String name, String message) {
+    /** A folder or file to publish as {@code NAME[:TAG]}. Without readers, the artifact keeps those that it has. */
+    record Push(
+            String path,
+            String name,
+            String message,
+            @Nullable List<String> readers) {
         Push {
             Objects.requireNonNull(path);
             Objects.requireNonNull(name);
@@ -106,6 +112,11 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 LinkPolicy.INSIDE_ONLY,
                 /* snapshot= */ false,
                 /* rehash= */ false);
+        if (push.readers() != null
+                && agent.readers().replace(push.name(), push.readers()).hadPublicVersions()) {
+            listener.on(new AgentEvent.Note(
+                    "The artifact is private now. Its earlier versions, and files unchanged since, were public."));
+        }
         return agent.trees().push(request, listener);
     }
 }

@@ -21,6 +21,13 @@ public interface ReadersService {
     /** Empty if the artifact is public, missing, or hidden from this machine. */
     Optional<ReaderList> find(String artifact) throws AgentException, IOException;
 
+    /** Like {@link #find}, with only the readers' names. */
+    default Optional<List<String>> findNames(String artifact) throws AgentException, IOException {
+        return find(artifact)
+                .map(list ->
+                        list.readers().stream().map(ReaderList.Reader::name).toList());
+    }
+
     /** Empty for a public artifact. Fails if there is neither a list nor an artifact that this machine can see. */
     Optional<ReaderList> list(String artifact) throws AgentException, IOException;
 

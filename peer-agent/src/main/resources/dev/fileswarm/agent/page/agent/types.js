@@ -52,7 +52,7 @@
 /**
  * @typedef {{name: string, owner: string, content: string, size: number}} OfferedFile
  * @typedef {{owner: string, name: string, number: number, body: string, size: number, files: number, time: string,
- *   message: string, completeCopies: ?number}} Version
+ *   message: string, attributes: Record<string, string>, completeCopies: ?number}} Version
  * @typedef {{name: string, version: number}} Tag
  * @typedef {{origin: 'offered' | 'pushed' | 'snapshot' | 'downloaded', isTree: boolean, isComplete: boolean, name: string,
  *   content: string, size: number, path: string}} Served

@@ -5,7 +5,7 @@ import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { href, navigate, useRoute } from '/kit/router.js';
 import { Card, Stat, Stats, Tabs, ViewHeader } from '/kit/shell.js';
-import { Badge, Empty } from '/kit/status.js';
+import { Badge, Empty, Notice } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
@@ -62,6 +62,7 @@ export function ArtifactView({ owner, name }) {
       <button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>
       <${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>
     <//>
+    <${Readers} artifact=${artifact} />
     <${Stats}>
       <${Stat} label="Version" value=${`v${version.number}`} hint=${tagsOf(version, tags).join(', ') || 'No tag'} />
       <${Stat} label="Size" value=${size(version.size)} hint=${count(version.files, 'file')} />
@@ -80,6 +81,13 @@ export function ArtifactView({ owner, name }) {
     />`}
     ${isSubscribing && html`<${SubscribeDialog} reference=${artifact} onClose=${() => setSubscribing(false)} />`}
   <//>`;
+}
+
+/** @param {{artifact: string}} props */
+function Readers({ artifact }) {
+  const { data } = usePoll((signal) => post('readers', artifact, { signal }), INTERVAL_MILLIS, [artifact]);
+  if (!data?.isPrivate) return null;
+  return html`<${Notice} tone="accent" icon="lock" title="Private">Readers: ${['the owner', 'the writers', ...data.names].join(', ')}.<//>`;
 }
 
 /** @param {{versions: Version[], tags: Tag[]}} props */

@@ -39,7 +39,7 @@ const COLUMNS = [
     sort: (row) => row.name,
     render: (row, isNarrow) =>
       row.version
-        ? html`<${Name} icon="package" text=${isNarrow ? row.key : row.name} to=${linkTo(row.version)}><span class="muted">v${row.version.number}</span><//>`
+        ? html`<${Name} icon=${row.version.attributes.private ? 'lock' : 'package'} text=${isNarrow ? row.key : row.name} to=${linkTo(row.version)}><span class="muted">v${row.version.number}${row.version.attributes.private && ', private'}</span><//>`
         : html`<${Name} icon="file" text=${row.name} />`,
   },
   { key: 'state', label: 'Status', width: '10.5rem', render: (row) => html`<${LocalState} content=${row.content} />` },

@@ -30,7 +30,7 @@ function offerOutcome({ offered, alreadyOffered, refused }) {
 /** @param {{onClose: () => void}} props */
 export function PushDialog({ onClose }) {
   const { downloadFolder } = useAgent();
-  const [request, setRequest] = useState({ path: '', name: '', message: '' });
+  const [request, setRequest] = useState({ path: '', name: '', message: '', readers: '' });
   const [isStarted, setStarted] = useState(false);
   const [nameProblem, setNameProblem] = useState('');
 
@@ -41,7 +41,8 @@ export function PushDialog({ onClose }) {
   }
 
   if (isStarted) {
-    return html`<${TaskDialog} title="Push a folder" route="pushes" request=${request} outcome=${pushOutcome} onBadName=${askAgain} onClose=${onClose} />`;
+    const readers = request.readers.trim() ? request.readers.trim().split(/[\s,]+/) : null;
+    return html`<${TaskDialog} title="Push a folder" route="pushes" request=${{ ...request, readers }} outcome=${pushOutcome} onBadName=${askAgain} onClose=${onClose} />`;
   }
   if (!request.path) {
     const choose = (/** @type {string[]} */ [path]) => setRequest({ ...request, path, name: suggestName(path) });
@@ -54,6 +55,8 @@ export function PushDialog({ onClose }) {
     <label class="field">Name, or name:tag <input name="name" required spellcheck=${false} value=${request.name} onInput=${edit} /></label>
     ${nameProblem && html`<${Notice} tone="danger"><span class="wrap">${nameProblem}</span><//>`}
     <label class="field">Message (optional) <input name="message" value=${request.message} onInput=${edit} /></label>
+    <label class="field">Readers (optional) <input name="readers" placeholder="@gpu, ben" spellcheck=${false} value=${request.readers} onInput=${edit} /></label>
+    <p class="muted">Naming readers makes the artifact private for good, and replaces those that it has. An artifact without readers is open to every member.</p>
   <//>`;
 }
 
@@ -63,7 +66,7 @@ function pushOutcome({ version, created, warning, summary: { likelySecrets, rest
   const reference = `${version.owner}/${version.name}:v${version.number}`;
   return html`
     <${Notice} tone="success" title=${created ? `Pushed ${reference}` : `Unchanged since ${reference}`}>
-      ${count(version.files, 'file')}, ${size(version.size)}. Other machines get it with this command.
+      ${count(version.files, 'file')}, ${size(version.size)}. ${version.attributes.private ? 'Only its readers can' : 'Other machines'} get it with this command.
     <//>
     <${Command} text=${`fileswarm get ${reference}`} />
     ${warning && html`<${Notice} tone="warning"><span class="wrap">${warning}</span><//>`}
