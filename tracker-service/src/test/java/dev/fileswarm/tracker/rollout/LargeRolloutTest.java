@@ -1,0 +1,49 @@
+package dev.fileswarm.tracker.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.tracker.Await;
+import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestRollout;
+import dev.fileswarm.tracker.TestTracker;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A rollout above the size at which changes are coalesced and records are cached. */
+class LargeRolloutTest {
+    @Test
+    void it_advances_without_a_reader_and_a_failure_halts_it_at_once() {
+        try (TestTracker tracker = TestTracker.borrow()) {
+            List<TestPeer> fleet = IntStream.rangeClosed(0, Backlog.SMALL_ROLLOUT)
+                    .mapToObj(i -> subscriber(tracker, "web" + i))
+                    .toList();
+            TestPeer first = subscriber(tracker, "first");
+            TestPeer second = subscriber(tracker, "second");
+            TestRollout rollout = TestRollout.start(
+                    TestPeer.registered(tracker.api(), "ann"), "large", 1, Map.of("canary", "100%", "batch", "1"));
+
+            rollout.report(first, "staged");
+            Await.until("the first may switch", () -> assignment(first).equals("canary true"));
+            rollout.report(second, "staged");
+            rollout.report(first, "live");
+            Await.until("the second may switch", () -> assignment(second).equals("canary true"));
+
+            rollout.report(second, "failed");
+            assertThat(assignment(first)).isEqualTo("halted false");
+            assertThat(RolloutFixture.all(first.api(), rollout.path() + "/subscribers"))
+                    .hasSize(fleet.size() + 2);
+        }
+    }
+
+    private static TestPeer subscriber(TestTracker tracker, String name) {
+        TestPeer peer = TestPeer.registered(tracker.api(), name);
+        TestRollout.subscribe(peer, "ann/large:latest").is(204);
+        return peer;
+    }
+
+    private static String assignment(TestPeer peer) {
+        return RolloutFixture.show(peer.api().get("/api/v1/assignments").json().at("/items/0"), "phase", "maySwitch");
+    }
+}
