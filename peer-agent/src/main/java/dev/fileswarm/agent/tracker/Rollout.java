@@ -14,7 +14,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  *
  * @param counter the move's counter, which identifies the rollout
  * @param previous the last good version, as the move signs it; null for none
- * @param phase {@code staging}, {@code canary}, {@code paused}, {@code rolling}, {@code released} or {@code halted}
+ * @param phase one of staging, canary, paused, rolling, released and halted
  * @param attempt the number of retries
  * @param completeCopies online peers that hold the whole version
  * @param recovering whether holders of the version may still be reconnecting after the tracker's start or outage
