@@ -121,13 +121,11 @@ record Announcement(
         return certificate == null ? "http" : "https";
     }
 
-    /** Scripts may match the piped banner, so its wording never changes. */
+    /** Scripts may match the piped banner, so its wording changes only if it is wrong. */
     private String store(boolean terminal) {
         if (options.mongoUri() != null)
             return terminal ? " (the store is in MongoDB)" : " (accounts and files are in the MongoDB given)";
-        return terminal
-                ? " (embedded store)"
-                : " (embedded store: suits a team, not a city; no login, so keep this host to one user; --mongodb for more)";
+        return terminal ? " (embedded store)" : " (embedded store: suits a team, not a city; --mongodb for more)";
     }
 
     private String access(boolean terminal) {
