@@ -21,7 +21,8 @@ class SecurityPageTest {
     private static final Path PAGE = ROOT.resolve("docs/internals/security-tests.md");
     private static final Pattern NAMED = Pattern.compile("`([A-Z]\\w*Test)\\.(\\w+)`");
     private static final Pattern CLAIMS = Pattern.compile("\\| Cannot \\|.*\n.*\n((?:\\|.*\n)+)");
-    private static final Pattern METHOD = Pattern.compile("^ {4}(?:public )?void (\\w+)\\(", Pattern.MULTILINE);
+    private static final Pattern METHOD =
+            Pattern.compile("^ {4}(?:public )?(?:void|Stream<DynamicTest>) (\\w+)\\(", Pattern.MULTILINE);
 
     @Test
     void every_test_that_the_security_page_names_exists() throws IOException {

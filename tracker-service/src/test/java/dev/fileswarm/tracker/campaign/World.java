@@ -26,6 +26,9 @@ final class World {
     /** Every peer starts with one version of an artifact of this name. */
     static final String ARTIFACT = "model";
 
+    /** Every peer starts with a list of readers for this name. */
+    static final String PRIVATE_ARTIFACT = "private";
+
     private static final int MAX_CURSORS = 200;
 
     private final TestTracker tracker;
@@ -79,7 +82,9 @@ final class World {
 
     /** No request names this peer yet, so none can ban it while it is being set up. */
     private TestPeer registerUnnamed() {
-        return TestPeer.registered(tracker.api(), "Peer-" + made.getAndIncrement());
+        TestPeer peer = TestPeer.unregistered(tracker.api(), "Peer-" + made.getAndIncrement());
+        peer.registerAsVersion("0.3.0").is(201);
+        return peer;
     }
 
     private synchronized TestPeer named(TestPeer peer) {
@@ -119,6 +124,9 @@ final class World {
                         "PUT",
                         TestVersion.path(peer.name(), ARTIFACT) + "/writers",
                         TestWriters.request(peer, peer, ARTIFACT, 1, List.of()))
+                .is(200);
+        peer.api()
+                .put(TestVersion.path(peer.name(), PRIVATE_ARTIFACT) + "/readers/@gpu")
                 .is(200);
         // So that rollouts have subscribers.
         TestRollout.subscribe(peer, peer.name() + "/*:latest").is(204);
