@@ -32,6 +32,8 @@ final class BodyMaker {
             if (operation.id().equals("publishVersion"))
                 return TestVersion.of(caller, World.ARTIFACT, 1 + random.nextInt(1_000))
                         .request();
+            if (operation.id().equals("proveWriterKey")) return TestWriters.proof(caller, caller.withOtherKey());
+            if (operation.id().equals("setReaders")) return Map.of("readers", List.of("@gpu", caller.name()));
             if (operation.id().equals("moveTag")) return signedMove(caller);
             if (operation.id().equals("setWriters"))
                 return TestWriters.request(caller, caller, World.ARTIFACT, 1 + random.nextInt(1_000), List.of());
@@ -40,9 +42,11 @@ final class BodyMaker {
     }
 
     private Map<String, Object> signed(TestPeer caller, String purpose) {
-        return purpose.equals("register")
+        Map<String, Object> request = purpose.equals("register")
                 ? caller.registration(caller.challenge("register"), 42_000, 0)
                 : caller.signIn("sign-in", caller.challenge("sign-in"), 42_000, 0);
+        request.put("agentVersion", "0.3.0"); // or the caller would lose its private artifact
+        return request;
     }
 
     /** A move needs a version whose tree is known, so this tries to publish one first. */

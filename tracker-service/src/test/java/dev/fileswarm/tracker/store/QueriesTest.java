@@ -107,6 +107,9 @@ class QueriesTest {
         sweep(tracker);
         TestPeer.registered(strangers, "eve");
         ben.signIn(42_000, 42_001).is(201);
+        ben.api()
+                .send("PUT", "/api/v1/sessions/current/writer-key", TestWriters.proof(ben, ann))
+                .is(204);
         share(ben, content);
         talk(ben, TestPeer.registered(strangers, "fay"));
     }
@@ -159,6 +162,7 @@ class QueriesTest {
                     .send("PUT", writers, TestWriters.request(peer, peer, "site", 1, List.of()))
                     .is(200);
             peer.api().get(writers).is(200);
+
             for (String group : List.of("@gpu", "@lab"))
                 peer.api()
                         .put(TestVersion.path(peer.name(), "private") + "/readers/" + group)
