@@ -163,7 +163,9 @@ class MachineLifeTest {
         assertThat(container.run("who").expect(0).out()).contains("container (you)");
 
         admin("remove container").expect(0);
-        assertThat(container.run("who").expect(4).err()).contains("FILESWARM_JOIN_LINK", "used up");
+        assertThat(container.run("who").expect(4).err())
+                .contains("FILESWARM_JOIN_LINK", "used up")
+                .doesNotContain("joined");
     }
 
     @Test

@@ -199,6 +199,8 @@ class PublisherKeysTest {
         try (Running agent = pod.start("peer")) {
             agent.await("is online at ");
             assertThat(pod.run("push", source("mine"), "mine").expect(4).err()).contains("cannot own artifacts");
+            assertThat(pod.run("push", source("mine"), "anna/mine").expect(4).err())
+                    .contains(WRITER_KEY);
             assertThat(pod.run("writers", "mine", "add", "web").expect(4).err()).contains("cannot own artifacts");
         }
     }

@@ -116,7 +116,8 @@ final class TrackerCommand implements Runnable {
             description = "Override per-minute rate limits and quotas (comma-separated): requests-per-address,"
                     + " body-bytes-per-address, sign-ins-per-address, sign-ins-per-name, messages-per-sender,"
                     + " broadcasts-per-sender, offers-per-peer, holdings-per-peer, publishes-per-peer,"
-                    + " artifacts-per-peer, versions-per-peer, tags-per-artifact, connections-per-address.")
+                    + " artifacts-per-peer, versions-per-peer, tags-per-artifact, connections-per-address,"
+                    + " wrong-secrets-per-address.")
     private List<String> limits = List.of();
 
     @CommandLine.Option(

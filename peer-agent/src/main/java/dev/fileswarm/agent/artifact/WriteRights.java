@@ -84,7 +84,7 @@ final class WriteRights {
         if (key == null)
             throw notAllowed(
                     "only " + owner + " and its writers can change " + artifact + ", and you are " + self,
-                    askToAdd + self);
+                    "in a CI job, set " + WriterKey.VARIABLE + "; otherwise " + askToAdd + self);
         ArtifactWriter writer = entry(list.writers(), key)
                 .orElseThrow(() -> notAllowed(
                         WriterKey.VARIABLE + " is not a key of " + artifact,

@@ -133,7 +133,7 @@ final class WriterJob implements AutoCloseable {
                 && BackgroundAgent.running(caller.home()).isEmpty()) return caller.home();
         throw CommandFailure.usage(
                 WriterKey.VARIABLE + " needs " + JOIN_LINK + ", or a registered home whose agent is stopped",
-                "for a link, ask the operator to run: fileswarm admin invite --ephemeral");
+                "for a link, ask the operator to run: fileswarm admin invite --ephemeral --uses unlimited --expires never");
     }
 
     private Home temporaryHome() throws IOException {

@@ -108,6 +108,12 @@ final class Watch {
         if (snapshot == null) return Optional.empty();
         if (last == null) begin(snapshot);
         if (!snapshot.equals(last)) listener.changed(snapshot);
+        if (last != null
+                && !last.subscribers().isEmpty()
+                && snapshot.subscribers().isEmpty()) {
+            listener.warning("the last subscriber has left; waiting for another");
+            explainNoSubscribers(rollout);
+        }
         last = snapshot;
         listedAt = poller.elapsed();
         return Optional.of(snapshot);

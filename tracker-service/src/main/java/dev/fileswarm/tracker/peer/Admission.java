@@ -58,8 +58,8 @@ class Admission {
             if (access.open()) return null;
             throw new ProblemException(
                     ErrorCode.JOIN_SECRET_REQUIRED,
-                    "This machine is not a member, or has been removed. Ask the tracker's operator for a join link;"
-                            + " the part after its last dot is the 'joinSecret'.");
+                    "This machine is not a member, or has been removed. Ask the tracker's operator for a join link."
+                            + " For REST clients, the part after its last dot is the 'joinSecret'.");
         }
         limits.requireRemaining(Rate.WRONG_SECRETS_PER_ADDRESS, host.network());
         Invitation invitation = invitations.withSecret(secret).orElse(null);

@@ -28,13 +28,14 @@ class NameReuse {
     void release(PeerDocument holder, Invitation invitation) {
         Instant now = clock.instant();
         PeerInfo member = holder.info(now);
+        if (!roles.ownedBy(member).isEmpty() || !roles.writtenBy(member).isEmpty()) {
+            throw refusal(holder, "owns or writes artifacts. Restore its key (join with --key FILE)");
+        }
         if (holder.enrollment() == null
                 || !invitation.id().equals(holder.enrollment().invitation())) {
             throw refusal(holder, "joined by another invitation. Ask the tracker's operator to remove it");
         }
-        if (!roles.ownedBy(member).isEmpty() || !roles.writtenBy(member).isEmpty()) {
-            throw refusal(holder, "owns or writes artifacts. Restore its key");
-        }
+
         if (grace.excuses(holder.lastSeenAt(), now) || !removal.removeIfOffline(holder)) {
             throw refusal(
                     holder,

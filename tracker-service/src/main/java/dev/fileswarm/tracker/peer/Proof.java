@@ -26,7 +26,7 @@ record Proof(Purpose purpose, String trackerId, PeerName name, String nonce, int
             throw new ProblemException(
                     ErrorCode.BAD_SIGNATURE,
                     "The signature does not match the key of '" + name
-                            + "'. Check the key, the tracker id and the signed lines.");
+                            + "'. Another machine may have taken over the name. Otherwise check the key, the tracker id and the signed lines.");
     }
 
     private boolean signedBy(byte[] key, String signature) {

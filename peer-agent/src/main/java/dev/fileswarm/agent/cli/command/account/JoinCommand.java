@@ -114,9 +114,12 @@ public final class JoinCommand extends Command {
                 : isSameCluster
                         ? output().wording("added the tracker address ", "one more address of the tracker: ")
                         : "joined the tracker at ";
-        tell(done + parsed.address().url());
+        // An invitation can still be refused, so that join is reported last.
+        boolean isInvited = Enrollment.isPending(config());
+        if (!isInvited) tell(done + parsed.address().url());
         Map<String, Object> fields = fields(parsed, info);
         fields.putAll(takeName(info));
+        if (isInvited) tell(done + parsed.address().url());
         if (site != null && config().name().isPresent() && !SignedOut.is(invocation())) reportSite();
         output().event(isFollowed() ? "joined" : "result", fields);
         return ExitStatus.OK;

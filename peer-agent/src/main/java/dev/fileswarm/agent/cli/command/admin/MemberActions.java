@@ -72,7 +72,8 @@ final class MemberActions {
                     "owns-artifacts",
                     name + " owns " + abbreviated(details.owns()),
                     "removing a member deletes its artifacts",
-                    "lock it out and keep them: fileswarm admin ban " + name + "; or add --force");
+                    "lock it out and keep them: fileswarm admin ban " + name
+                            + "; restore it from its saved key (join with --key FILE); or add --force");
         }
         Invitation invitation = invitationOf(details, revoke);
         operator.tracker().deregister(name);

@@ -171,8 +171,9 @@ final class Examination {
             return Finding.wrong(
                             "credential",
                             "the tracker does not know " + name.get() + " any more",
-                            "the name was deregistered, or the tracker's data was reset",
-                            "fileswarm register " + name.get())
+                            "the name was deregistered or removed by the operator, or the tracker's data was reset",
+                            "fileswarm register " + name.get()
+                                    + "; if that is refused, ask the operator for a join link")
                     .onTerminal(name.get() + " is no longer registered");
         }
         String expiry = new SessionFile(home.sessionFile())

@@ -139,6 +139,13 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void it_says_when_the_last_subscriber_has_left() {
+        rollouts.play(Step.of("released", "pod staged"), Step.of("released"), Step.of("released", "late live"));
+
+        assertThat(ok(anna, "push SOURCE NAME --wait").err()).contains("the last subscriber has left");
+    }
+
+    @Test
     void a_failure_ends_the_wait_once_the_other_subscribers_have_finished() {
         rollouts.play(
                 Step.of("released", "db failed disk full", "web downloading"),
