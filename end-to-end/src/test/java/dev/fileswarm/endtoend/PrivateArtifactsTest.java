@@ -247,6 +247,7 @@ class PrivateArtifactsTest {
         assertThat(cluster.network.folder("srv").resolve("nonreader-anna--/" + SECRET))
                 .doesNotExist();
         cluster.awaitRevocation("removed");
+        assertThat(cluster.get("removed", false, REFERENCE).err()).contains("no longer one of its readers");
         PrivateCluster.awaitText(
                 cluster.network.folder("srv").resolve("removed-anna--/" + SECRET + "/current/weights"), "v1");
     }

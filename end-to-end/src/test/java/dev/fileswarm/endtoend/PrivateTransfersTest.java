@@ -40,8 +40,15 @@ class PrivateTransfersTest {
     void a_subscriber_follows_while_it_is_a_reader() throws IOException {
         cluster.start("ben");
         Path weights = cluster.subscribe("ben", "anna/model");
-        anna.run("push", cluster.source("model", "v1"), "model", "--readers", "@gpu")
-                .expect(0);
+        assertThat(anna.run("push", cluster.source("model", "v1"), "model", "--readers", "@gpu")
+                        .expect(0)
+                        .err())
+                .contains("no machine is in this group");
+        cluster.operator.send("PUT", "/members/ben/groups/first", null);
+        assertThat(anna.run("rollout", "start", "model:v1", "--tag", "latest", "--canary", "@first")
+                        .expect(3)
+                        .err())
+                .contains("no machine in @first");
 
         cluster.operator.send("PUT", "/members/ben/groups/gpu", null);
         PrivateCluster.awaitText(weights, "v1");
@@ -54,7 +61,7 @@ class PrivateTransfersTest {
         cluster.get("ben", true, "anna/model").expect(0);
         anna.run("push", cluster.source("model", "v2"), "model", "--wait").expect(0);
         PrivateCluster.awaitText(weights, "v2");
-        assertThat(anna.run("readers", "model").expect(0).out()).contains("@gpu", "ben");
+        assertThat(anna.run("readers", "model").expect(0).out()).contains("@gpu", "ben", "active");
     }
 
     @Test
@@ -96,7 +103,7 @@ class PrivateTransfersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'',invalid reader", "'@gpu,',invalid reader", "nemo,nemo", "@GPU,lower case"})
+    @CsvSource({"'',invalid reader", "'@gpu,',invalid reader", "nemo,@nemo", "@GPU,lower case"})
     void a_push_with_a_wrong_reader_publishes_nothing(String readers, String error) throws IOException {
         Fileswarm.Result refused = anna.run("push", cluster.source("typo", "typo"), "typo", "--readers", readers);
 

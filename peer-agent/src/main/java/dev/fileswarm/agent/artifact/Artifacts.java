@@ -371,6 +371,16 @@ public final class Artifacts {
                     "the tracker's release does not support artifacts",
                     "ask its operator to upgrade it");
         }
+        if (failure instanceof TrackerProblemException problem
+                && problem.is(ProblemCode.ARTIFACT_NOT_FOUND)
+                && grants.isRevoked(reference)) {
+            return new AgentException(
+                    AgentException.Kind.NOT_FOUND,
+                    problem.code(),
+                    "there is no artifact " + reference.withSelector(Reference.Tag.LATEST)
+                            + " for this machine, which is no longer one of its readers",
+                    "ask " + reference.owner() + " to add it again");
+        }
         return new ArtifactFinder(tracker.artifacts()).explain(failure, reference);
     }
 

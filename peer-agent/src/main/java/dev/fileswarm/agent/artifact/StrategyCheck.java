@@ -33,8 +33,8 @@ final class StrategyCheck {
                     AgentException.Kind.NOT_FOUND,
                     "no-canaries",
                     "no machine in @" + group + " subscribes to " + artifact.reference(tag),
-                    "check the group's name, or have the operator add a subscriber: fileswarm admin group add " + group
-                            + " NAME");
+                    "check the group's name and, for a private artifact, its readers; or have the operator add a subscriber: fileswarm admin group add "
+                            + group + " NAME");
         }
     }
 }

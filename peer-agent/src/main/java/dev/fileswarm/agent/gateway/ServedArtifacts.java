@@ -127,6 +127,6 @@ public final class ServedArtifacts {
                 ProblemCode.ARTIFACT_NOT_FOUND,
                 "There is no artifact " + reference.withSelector(Reference.Tag.LATEST)
                         + ". Check the name: case matters.",
-                "see /artifacts/; a private artifact is served only with the gateway's option --private");
+                "see /artifacts/; a private artifact is served only by a reader's gateway with the option --private");
     }
 }

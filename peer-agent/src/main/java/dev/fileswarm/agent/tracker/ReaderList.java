@@ -17,9 +17,13 @@ public record ReaderList(String owner, String name, List<Reader> readers, String
      * A machine, or a group after {@code @}.
      *
      * @param key null for a group
-     * @param stale whether the name now has another key or none, so that the entry admits no machine
+     * @param stale whether the entry admits no machine
      */
-    public record Reader(String name, @Nullable String key, boolean stale) {}
+    public record Reader(String name, @Nullable String key, boolean stale) {
+        public String whyStale() {
+            return key == null ? "no machine is in this group" : "the machine was removed or has a new key";
+        }
+    }
 
     public ReaderList {
         Required.field("owner", owner);

@@ -34,7 +34,8 @@ record ReadersView(
 
             @Schema(
                     requiredMode = REQUIRED,
-                    description = "Whether the name no longer has that key, and so has no access.")
+                    description =
+                            "Whether it admits no member: the group is empty, or the name no longer has that key.")
             boolean stale) {}
 
     static ReadersView of(ArtifactId id, ReadersDocument list, Peers peers) {
@@ -47,7 +48,9 @@ record ReadersView(
                 .map(reader -> new Entry(
                         reader.name(),
                         reader.key(),
-                        !reader.isGroup() && named.stream().noneMatch(reader::admits)))
+                        reader.isGroup()
+                                ? !peers.hasMemberIn(reader.name().substring(1))
+                                : named.stream().noneMatch(reader::admits)))
                 .toList();
         return new ReadersView(id.owner().text(), id.name(), entries, list.salt(), list.epoch());
     }

@@ -52,6 +52,7 @@ class PeerStore implements StoreIndexes {
         return List.of(
                 StoreIndexes.on("peers", new Index("leaseUntil", Sort.Direction.ASC)),
                 StoreIndexes.on("peers", new Index("lastSeenAt", Sort.Direction.ASC)),
+                StoreIndexes.on("peers", new Index("groups", Sort.Direction.ASC).sparse()),
                 // Of the few that are leaving, so that no heartbeat writes it.
                 StoreIndexes.on("peers", new Index("leavingSince", Sort.Direction.ASC).sparse()));
     }
@@ -174,6 +175,10 @@ class PeerStore implements StoreIndexes {
 
     boolean setStatus(PeerName name, MachineStatus status) {
         return changes(name, present(name), new Update().set("status", status));
+    }
+
+    boolean existsIn(String group) {
+        return mongo.findOne(Query.query(where("groups").is(group)), PeerDocument.class) != null;
     }
 
     /** Returns whether the groups have changed. */

@@ -93,6 +93,10 @@ public class Peers {
         return tokens.isValid(session);
     }
 
+    public boolean hasMemberIn(String group) {
+        return peers.existsIn(group);
+    }
+
     /** Counts the registered peers, online or not. */
     public long countRegistered() {
         return peers.count(clock.instant());

@@ -69,7 +69,9 @@ class SubscriberController {
                     @RequestParam(required = false)
                     @Nullable
                     String name,
-            @Parameter(description = "A group of the subscriber, in lower case.")
+            @Parameter(
+                            description =
+                                    "A group of the subscriber, in lower case. With owner and name, only readers match.")
                     @RequestParam(required = false)
                     @Nullable
                     String group,

@@ -96,11 +96,13 @@ class Subscriptions {
                 : store.ofPeers(List.of(filter.peer()));
         Map<PeerName, PeerInfo> known =
                 peers.recallAll(sets.stream().map(SubscriptionsDocument::peer).toList());
+        Predicate<PeerInfo> isCandidate = canaryCandidates(filter, caller);
         Predicate<Listed> isVisible = visibleTo(caller, sets);
         List<Listed> listed = sets.stream()
                 .flatMap(set -> Stream.ofNullable(known.get(set.peer()))
                         .filter(peer -> Membership.of(peer).text().equals(set.member()))
                         .filter(filter::matches)
+                        .filter(isCandidate)
                         .flatMap(peer -> set.subscriptions().stream().map(one -> new Listed(sight.see(peer), one))))
                 .filter(one ->
                         filter.matches(one.subscription()) && one.position().compareTo(previous) > 0)
@@ -112,6 +114,13 @@ class Subscriptions {
                 ? Cursor.SUBSCRIPTIONS.behind(sets.getLast().id() + " ~")
                 : page.next();
         return new Page<>(page.items(), next).map(one -> SubscriptionView.of(one.peer(), one.subscription()));
+    }
+
+    /** A query for one artifact's subscribers in a group looks for canaries, and only a reader can be one. */
+    private Predicate<PeerInfo> canaryCandidates(Filter filter, Caller caller) {
+        if (filter.group() == null || filter.owner() == null || filter.name() == null) return _ -> true;
+        Audience audience = access.audienceOf(new ArtifactId(filter.owner(), filter.name()));
+        return access.filterFor(caller).test(audience) ? audience::includes : _ -> true;
     }
 
     /** Another member's subscription would reveal the name of a private artifact. */

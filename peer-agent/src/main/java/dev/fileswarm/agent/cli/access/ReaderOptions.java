@@ -34,6 +34,7 @@ public final class ReaderOptions {
         ReadersService.Change change = agent.readers().replace(artifact, readers());
         output.note(describe(change.list()));
         warn(change, output);
+        warnOfStale(change.list(), output);
     }
 
     /** Splits at commas. An empty entry is refused, so that an unset shell variable cannot publish to every machine. */
@@ -72,5 +73,12 @@ public final class ReaderOptions {
         if (!removed.isEmpty())
             output.note("removed " + String.join(", ", removed)
                     + "; copies that were already downloaded cannot be recalled");
+    }
+
+    /** Catches a mistyped group, and a reinstalled machine. */
+    public static void warnOfStale(ReaderList list, Output output) {
+        list.readers().stream()
+                .filter(ReaderList.Reader::stale)
+                .forEach(reader -> output.warn(reader.name() + " gives no access: " + reader.whyStale()));
     }
 }

@@ -75,7 +75,7 @@ public final class ReadersCommand extends Command {
             table.add(
                     new TreeMap<>(Map.of("name", reader.name(), "stale", reader.stale())),
                     reader.name(),
-                    reader.stale() ? "no access: the machine was removed or has a new key" : "active");
+                    reader.stale() ? "no access: " + reader.whyStale() : "active");
         }
         table.print(list.map(ReaderOptions::describe).orElse(artifact + " is public: every machine can read it"));
         output().result(new TreeMap<>(
@@ -100,6 +100,7 @@ public final class ReadersCommand extends Command {
     private void report(String artifact, List<ReadersService.Change> changes) {
         ReaderList list = changes.getLast().list();
         output().done(ReaderOptions.describe(list));
+        ReaderOptions.warnOfStale(list, output());
         output().result(new TreeMap<>(Map.of(
                 "artifact",
                 artifact,
