@@ -10892,7 +10892,8 @@ paths:
             pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
               u3164\\uFFA0]*$"
           pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
-      - description: "A group of the subscriber, in lower case."
+      - description: "A group of the subscriber, in lower case. With owner and name,\
+          \ only readers match."
         in: query
         name: group
         required: false
@@ -13371,7 +13372,8 @@ components:
           example: '@gpu'
         stale:
           type: boolean
-          description: "Whether the name no longer has that key, and so has no access."
+          description: "Whether it admits no member: the group is empty, or the name\
+            \ no longer has that key."
       required:
       - name
       - stale

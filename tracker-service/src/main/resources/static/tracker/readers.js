@@ -50,7 +50,7 @@ export function Readers({ owner, name }) {
 
   /** @param {Reader} reader */
   const renderReader = (reader) => html`<span key=${reader.name} class="chip">
-    ${reader.name} ${reader.stale && html`<${Badge} tone="warning">Left or has a new key<//>`}
+    ${reader.name} ${reader.stale && html`<${Badge} tone="warning">Admits no machine<//>`}
     ${operator && html`<${IconButton} label="Remove reader ${reader.name}" icon="close" onClick=${() => remove(reader.name)} />`}
   </span>`;
   const button = html`<${FormButton} key="add" title="Add readers" action="Add" onSubmit=${add}>${field}<//>`;

@@ -27,7 +27,7 @@ public final class WaitOptions {
 
     @Option(
             names = "--require",
-            paramLabel = "WHICH",
+            paramLabel = "online|all|canaries|PERCENT",
             completionCandidates = Candidates.class,
             description =
                     "The subscribers to wait for: online (at the start; the default), a share of those such as 90%%, all, or canaries.")
