@@ -30,7 +30,10 @@ final class Dialling {
     private final Dialer dialer;
     private final LinkTable table;
     private final BiFunction<Link, PeerName, Opening> starter;
-    private final Map<PeerName, CompletableFuture<PeerConnection>> running = new ConcurrentHashMap<>();
+    private final Map<PeerName, Attempt> running = new ConcurrentHashMap<>();
+
+    /** @param key the key that is dialled; null for any */
+    private record Attempt(PeerKey key, CompletableFuture<PeerConnection> link) {}
 
     /** @param starter runs a link to the peer of that name */
     Dialling(Dialer dialer, LinkTable table, BiFunction<Link, PeerName, Opening> starter) {
@@ -42,15 +45,15 @@ final class Dialling {
     PeerConnection connect(PeerName name, PeerKey key, List<PeerAddress> addresses)
             throws PeerUnavailableException, InterruptedException {
         // A link with another key belongs to the name's previous holder, and the new link replaces it.
-        Optional<PeerConnection> linked =
-                table.find(name).filter(link -> key == null || link.key().equals(key));
+        Optional<PeerConnection> linked = table.find(name).filter(link -> hasKey(link, key));
         if (linked.isPresent()) return linked.get();
 
         CompletableFuture<PeerConnection> own = new CompletableFuture<>();
-        CompletableFuture<PeerConnection> others = running.putIfAbsent(name, own);
+        Attempt attempt = new Attempt(key, own);
+        Attempt others = running.putIfAbsent(name, attempt);
         if (others != null) {
             try {
-                return requireKey(await(name, others, Duration.ofNanos(Long.MAX_VALUE)), key);
+                return requireKey(await(name, others.link(), Duration.ofNanos(Long.MAX_VALUE)), key);
             } catch (CancellationException e) { // whoever dialled was interrupted: that does not concern who waits
                 running.remove(name, others);
                 return connect(name, key, addresses);
@@ -67,14 +70,15 @@ final class Dialling {
             own.completeExceptionally(e);
             throw e;
         } finally {
-            running.remove(name, own);
+            running.remove(name, attempt);
         }
     }
 
     /** A link opened, perhaps the other way round than somebody is dialling. */
     void opened(PeerConnection connection) {
-        CompletableFuture<PeerConnection> waiting = running.get(connection.name());
-        if (waiting != null) waiting.complete(connection);
+        Attempt waiting = running.get(connection.name());
+        if (waiting != null && connection.isOpen() && hasKey(connection, waiting.key()))
+            waiting.link().complete(connection);
     }
 
     /** Dials the addresses, each a little after the one before; the first that the peer answers at is taken. */
@@ -134,8 +138,12 @@ final class Dialling {
         }
     }
 
+    private static boolean hasKey(PeerConnection connection, PeerKey key) {
+        return key == null || connection.key().equals(key);
+    }
+
     private static PeerConnection requireKey(PeerConnection connection, PeerKey key) throws PeerUnavailableException {
-        if (key == null || connection.key().equals(key)) return connection;
+        if (hasKey(connection, key)) return connection;
         throw new PeerUnavailableException(
                 connection.name(), CloseReason.KEY_CHANGED, "it is linked with another key than is wanted", null);
     }

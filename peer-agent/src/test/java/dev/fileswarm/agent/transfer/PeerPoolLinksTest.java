@@ -57,6 +57,35 @@ class PeerPoolLinksTest {
     }
 
     @Test
+    void aLinkFromANamesPreviousHolderDoesNotEndTheDialToItsNewHolder() throws Exception {
+        PeerIdentity identity = PeerIdentity.generate();
+        TcpSettings patient = new TcpSettings(Duration.ofMinutes(10), Duration.ofMinutes(10), 128, 100);
+        MemorySource source = new MemorySource(1, MIB);
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                TestPeer bob = new TestPeer(cluster, "bob", folder);
+                TestPeer reinstalled = new TestPeer(cluster, "bob", folder);
+                TestPeer alice = new TestPeer(
+                        cluster.membership("alice", identity),
+                        folder,
+                        identity,
+                        PoolSettings.standard("test"),
+                        patient)) {
+            alice.share(source);
+            PeerAddress nobody = new PeerAddress("127.0.0.1", silent.getLocalPort(), 0);
+            FutureTask<RemotePeer> dial = new FutureTask<>(
+                    () -> alice.pool.connect(new PeerName("bob"), reinstalled.identity.key(), List.of(nobody)));
+            Thread.startVirtualThread(dial);
+            try (Socket _ = silent.accept()) {
+                bob.connect(alice);
+                Await.until(() -> isServed(bob, alice, source));
+                reinstalled.connect(alice);
+
+                assertThat(dial.get().key()).isEqualTo(reinstalled.identity.key());
+            }
+        }
+    }
+
+    @Test
     void peersThatDialEachOtherAtOnceKeepOneLinkAndTheSame() throws Exception {
         MemorySource source = new MemorySource(1, MIB);
         try (TestPeer alice = new TestPeer(cluster, "alice", folder);
