@@ -50,6 +50,14 @@ def random_file(path, mib):
             out.write(os.urandom(1 << 20))
 
 
+def add_rule(namespace: str, kind: str, hook: str, rule: str) -> None:
+    """Adds an nftables rule to a namespace, in a chain that is named after its hook."""
+    if not shutil.which("nft"):
+        fail("needs nftables")
+    run("ip", "netns", "exec", namespace, "nft", "add table ip fileswarm;"
+        f" add chain ip fileswarm {hook} {{ type {kind} hook {hook} priority 0; }}; add rule ip fileswarm {hook} {rule}")
+
+
 class Network:
     """Hosts (network namespaces) on one switch, each with a token bucket each way; host 0 is not shaped."""
 
@@ -59,20 +67,31 @@ class Network:
         self.switch = self.prefix + "switch"
 
     def build(self, up, down):
-        run("ip", "netns", "add", self.switch)
-        run("ip", "-n", self.switch, "link", "add", "sw", "type", "bridge")
-        run("ip", "-n", self.switch, "link", "set", "sw", "up")
+        self.add_switch(self.switch)
         for host in range(self.hosts):
-            name = self.name(host)
-            run("ip", "netns", "add", name)
-            run("ip", "link", "add", "eth0", "netns", name, "type", "veth", "peer", "name", f"port{host}", "netns", self.switch)
-            run("ip", "-n", self.switch, "link", "set", f"port{host}", "master", "sw", "up")
-            run("ip", "-n", name, "addr", "add", self.address(host) + "/24", "dev", "eth0")
-            run("ip", "-n", name, "link", "set", "eth0", "up")
-            run("ip", "-n", name, "link", "set", "lo", "up")
-            if host:
-                self.shape(name, "eth0", up)
-                self.shape(self.switch, f"port{host}", down)
+            self.add_host(host, self.switch, up, down)
+
+    @staticmethod
+    def add_switch(switch: str) -> None:
+        run("ip", "netns", "add", switch)
+        run("ip", "-n", switch, "link", "add", "sw", "type", "bridge")
+        run("ip", "-n", switch, "link", "set", "sw", "up")
+
+    def add_host(self, host: int, switch: str, up: float, down: float) -> None:
+        name = self.name(host)
+        run("ip", "netns", "add", name)
+        run("ip", "link", "add", "eth0", "netns", name, "type", "veth", "peer", "name", f"port{host}", "netns", switch)
+        run("ip", "-n", switch, "link", "set", f"port{host}", "master", "sw", "up")
+        run("ip", "-n", name, "addr", "add", self.address(host) + "/24", "dev", "eth0")
+        run("ip", "-n", name, "link", "set", "eth0", "up")
+        run("ip", "-n", name, "link", "set", "lo", "up")
+        if host:
+            self.shape(name, "eth0", up)
+            self.shape(switch, f"port{host}", down)
+
+    def firewall(self, host: int) -> None:
+        """Drops the connections that other hosts open to this one."""
+        add_rule(self.name(host), "filter", "input", "iifname eth0 ct state new drop")
 
     def wire_directly(self, one, other):
         """What these two hosts say to each other no longer passes the switch."""
@@ -83,7 +102,9 @@ class Network:
 
     @staticmethod
     def shape(namespace, device, mbit):
-        run("tc", "-n", namespace, "qdisc", "add", "dev", device, "root", "tbf", "rate", f"{mbit}mbit", "burst", "256kb",
+        if not mbit:
+            return
+        run("tc", "-n", namespace, "qdisc", "replace", "dev", device, "root", "tbf", "rate", f"{mbit}mbit", "burst", "256kb",
             "latency", "40ms")
 
     def name(self, host):
@@ -115,12 +136,91 @@ class Network:
         subprocess.run(["ip", "netns", "del", self.switch], stderr=subprocess.DEVNULL)
 
 
+class RoutedNetwork(Network):
+    """Sites whose routers meet on a backbone switch. Host 0 is on the backbone; the others fill the sites in order.
+
+    Each site's line to the backbone carries line_mbit in each direction. A rate of 0 is unshaped.
+    """
+
+    def __init__(self, site_sizes: list[int], line_mbit: float = 0) -> None:
+        super().__init__(1 + sum(site_sizes))
+        self.sites = range(len(site_sizes))
+        self.site_of = dict(enumerate((site for site in self.sites for _ in range(site_sizes[site])), start=1))
+        self.line_mbit = line_mbit
+
+    def hosts_in(self, site: int) -> list[int]:
+        return [host for host, its_site in self.site_of.items() if its_site == site]
+
+    def address(self, host: int) -> str:
+        return f"{self.subnet(self.site_of[host])}.{host + 1}" if host else Network.address(0)
+
+    @staticmethod
+    def subnet(site: int) -> str:
+        return f"10.77.{site + 1}"
+
+    @staticmethod
+    def public_address(site: int) -> str:
+        """The router's address on the backbone."""
+        return Network.address(site + 1)
+
+    def router(self, site: int) -> str:
+        return f"{self.prefix}router{site}"
+
+    def build(self, up: float, down: float) -> None:
+        self.add_switch(self.switch)
+        self.add_host(0, self.switch, up, down)
+        for site in self.sites:
+            self.add_router(site)
+            for host in self.hosts_in(site):
+                self.add_host(host, self.router(site), up, down)
+                run("ip", "-n", self.name(host), "route", "add", "default", "via", self.subnet(site) + ".1")
+        for site in self.sites:
+            for outside in (self.name(0), *(self.router(other) for other in self.sites if other != site)):
+                run("ip", "-n", outside, "route", "add", self.subnet(site) + ".0/24", "via", self.public_address(site))
+        self.set_lines(self.line_mbit)
+
+    def add_router(self, site: int) -> None:
+        router = self.router(site)
+        self.add_switch(router)
+        run("ip", "link", "add", "uplink", "netns", router, "type", "veth", "peer", "name", f"line{site}", "netns", self.switch)
+        run("ip", "-n", self.switch, "link", "set", f"line{site}", "master", "sw", "up")
+        for device, address in (("sw", self.subnet(site) + ".1"), ("uplink", self.public_address(site))):
+            run("ip", "-n", router, "addr", "add", address + "/24", "dev", device)
+        run("ip", "-n", router, "link", "set", "uplink", "up")
+        run("ip", "netns", "exec", router, "sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward")
+
+    def set_lines(self, mbit: float) -> None:
+        for site in self.sites:
+            self.shape(self.router(site), "uplink", mbit)
+            self.shape(self.switch, f"line{site}", mbit)
+
+    def set_rates(self, host: int, up: float, down: float) -> None:
+        self.shape(self.name(host), "eth0", up)
+        self.shape(self.router(self.site_of[host]), f"port{host}", down)
+
+    def nat(self, site: int) -> None:
+        """Gives the site's outgoing connections its public address, and drops incoming ones."""
+        add_rule(self.router(site), "nat", "postrouting", "oifname uplink masquerade")
+        add_rule(self.router(site), "filter", "forward", "iifname uplink ct state new drop")
+
+    def crossed(self, site: int) -> tuple[int, int]:
+        """The bytes that have entered the site and that have left it, with packet headers."""
+        link = json.loads(subprocess.check_output(["ip", "-n", self.router(site), "-json", "-stats", "link", "show", "uplink"]))
+        return link[0]["stats64"]["rx"]["bytes"], link[0]["stats64"]["tx"]["bytes"]
+
+    def close(self) -> None:
+        super().close()
+        for site in self.sites:
+            subprocess.run(["ip", "netns", "del", self.router(site)], stderr=subprocess.DEVNULL)
+
+
 class Agents:
     """A tracker on host 0, and an agent on each other host; that on host 1 offers the files."""
 
     def __init__(self, network, work):
         self.network, self.work = network, work
         self.processes = {}
+        self.launchers = {}  # by host, where it runs another release
 
     def start(self, files):
         network, work = self.network, self.work
@@ -155,7 +255,7 @@ class Agents:
         return os.path.join(self.work, f"home-{host}")
 
     def on(self, host, *words):
-        return ["ip", "netns", "exec", self.network.name(host), FILESWARM, "--home", self.home(host), *words]
+        return ["ip", "netns", "exec", self.network.name(host), self.launchers.get(host, FILESWARM), "--home", self.home(host), *words]
 
     def launch(self, host):
         with open(os.path.join(self.work, f"agent-{host}.log"), "a") as log:
