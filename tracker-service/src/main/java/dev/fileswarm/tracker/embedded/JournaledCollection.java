@@ -4,6 +4,7 @@ import de.bwaldvogel.mongo.backend.CollectionOptions;
 import de.bwaldvogel.mongo.backend.CursorRegistry;
 import de.bwaldvogel.mongo.backend.DocumentWithPosition;
 import de.bwaldvogel.mongo.backend.Index;
+import de.bwaldvogel.mongo.backend.QueryResult;
 import de.bwaldvogel.mongo.backend.memory.MemoryCollection;
 import de.bwaldvogel.mongo.bson.Document;
 import java.util.LinkedHashMap;
@@ -79,6 +80,22 @@ final class JournaledCollection extends MemoryCollection {
         return IntStream.range(0, positions)
                 .filter(position -> getDocument(position) != null)
                 .mapToObj(position -> new DocumentWithPosition<>(getDocument(position), position));
+    }
+
+    /** An index answers a lookup by texts exactly. The superclass would compare each result with each text again, in quadratic time. */
+    @Override
+    protected QueryResult matchDocuments(
+            Document query,
+            Iterable<Integer> found,
+            Document orderBy,
+            int skip,
+            int limit,
+            int batchSize,
+            Document fields) {
+        boolean isAnswered = query.size() == 1
+                && TextLookup.wanted(query, query.keySet().iterator().next()) != null;
+        return super.matchDocuments(
+                isAnswered ? new Document() : query, found, orderBy, skip, limit, batchSize, fields);
     }
 
     Stream<Document> find(Document matching) {

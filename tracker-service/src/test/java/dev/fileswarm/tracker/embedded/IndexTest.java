@@ -126,5 +126,11 @@ class IndexTest {
             assertThat(indexed.countDocuments(question)).isEqualTo(expected.size());
         }
         assertThat(plain.countDocuments()).isPositive();
+        // Both collections have an index of ids, so a scan is the reference here.
+        Bson someIds = Filters.in("_id", "id3", "id4", "id4", "id5", "none");
+        assertThat(indexed.find(someIds).into(new ArrayList<>()))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(
+                        plain.find(Filters.nor(Filters.nor(someIds))).into(new ArrayList<>()));
     }
 }
