@@ -98,7 +98,11 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     synchronized void renew(Reference artifact) throws TrackerException {
         PeerName owner = Objects.requireNonNull(artifact.owner());
         Optional<Grant> grant = tracker.grant(owner, artifact.name()).flatMap(text -> Grant.verify(text, clusterKey));
-        if (grant.equals(byArtifact.get(artifact))) return;
+        Optional<Grant> held = byArtifact.get(artifact);
+        if (grant.equals(held)
+                || (held != null
+                        && held.isPresent()
+                        && grant.filter(held.get()::isAsGoodAs).isPresent())) return;
         apply(artifact, grant);
         try {
             catalogue.value(

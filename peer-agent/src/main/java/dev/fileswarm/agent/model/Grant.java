@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.model;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -16,6 +17,7 @@ public record Grant(String text, Scope scope, PeerKey key, long epoch, Instant e
     public static final int MAX_TEXT_BYTES = 512;
 
     private static final String HEADER = "fileswarm-grant/1";
+    private static final Duration MIN_EXTENSION = Duration.ofMinutes(30);
 
     /** Parses a grant; empty if it is malformed or the cluster has not signed it. It may have expired. */
     public static Optional<Grant> verify(String text, PeerKey clusterKey) {
@@ -34,5 +36,13 @@ public record Grant(String text, Scope scope, PeerKey key, long epoch, Instant e
 
     public boolean isExpired(Instant now) {
         return !now.isBefore(expiresAt);
+    }
+
+    /** Whether a renewal brings nothing that is worth a signature check at every linked agent. */
+    public boolean isAsGoodAs(Grant renewed) {
+        return scope.equals(renewed.scope)
+                && key.equals(renewed.key)
+                && epoch == renewed.epoch
+                && renewed.expiresAt.isBefore(expiresAt.plus(MIN_EXTENSION));
     }
 }
