@@ -68,7 +68,7 @@ public final class GatewayOptions {
     @Option(
             names = "--trust",
             paramLabel = "NAME",
-            description = "Serve this member's imports under their Hugging Face names (repeatable).")
+            description = "Serve this machine's imports under their Hugging Face names (repeatable).")
     List<String> trust = new ArrayList<>();
 
     @Option(

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "fingerprint",
-        description = "Show the fingerprint of your key or a peer's",
+        description = "Show the fingerprint of your key or a machine's",
         footer = {
             "",
             "Compare fingerprints over another channel. The first key seen for an artifact's owner or a chat partner is pinned;",
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm fingerprint bob --accept 3f2a 91c0 77de 0b14 a5e8 6c39 d201 48bf"
         })
 public final class FingerprintCommand extends Command {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The peer. Default: you.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The machine. Default: you.")
     String name;
 
     @Option(

@@ -81,7 +81,7 @@ public final class JoinCommand extends Command {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "Become the member NAME again, with a saved copy of its key; - reads it from stdin.")
+            description = "Become the machine NAME again, with a saved copy of its key; - reads it from stdin.")
     Path keyFile;
 
     @Override

@@ -82,7 +82,7 @@ public final class AdminCommand extends Command {
     @Mixin
     MemberFilter filter = new MemberFilter();
 
-    @Option(names = "--all", description = "Also list unusable invitations, or ephemeral members that have vanished.")
+    @Option(names = "--all", description = "Also list unusable invitations, or ephemeral machines that have vanished.")
     boolean all;
 
     @Option(names = "--revoke", description = "With ban or remove: also revoke the machine's invitation.")

@@ -16,7 +16,7 @@ import picocli.CommandLine;
         footer = {
             "",
             "Checks the home and its settings, the tracker, clock, credential, ports, disk and pins. While the agent is running, it",
-            "also tests whether this peer is reachable. Exits with status 1 if there is a problem.",
+            "also tests whether this machine is reachable. Exits with status 1 if there is a problem.",
             "",
             "Examples:",
             "  fileswarm doctor",

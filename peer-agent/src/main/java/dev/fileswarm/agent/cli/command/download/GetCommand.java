@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = "Download files or artifacts",
         footer = {
             "",
-            "Downloads from all peers that have the data and verifies every chunk. If no peer has it, get waits for one. Run the same command again to resume an interrupted download. A folder that holds another version of the artifact is updated in place.",
+            "Downloads from all machines that have the data and verifies every chunk. If no machine has it, get waits for one. Run the same command again to resume an interrupted download. A folder that holds another version of the artifact is updated in place.",
             "",
             "Examples:",
             "  fileswarm get big.iso",
@@ -89,12 +89,12 @@ public final class GetCommand extends Command {
     @Option(names = "--dry-run", description = "Show how much would be downloaded, and change nothing.")
     boolean dryRun;
 
-    @Option(names = "--seed", description = "Keep serving the download to other peers afterwards.")
+    @Option(names = "--seed", description = "Keep serving the download to other machines afterwards.")
     boolean seed;
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "Also show each peer, the transport, the id and the last byte.")
+            description = "Also show each machine, the transport, the id and the last byte.")
     boolean verbose;
 
     @Mixin

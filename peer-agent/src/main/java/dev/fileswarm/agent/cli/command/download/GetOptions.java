@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code get} that apply to each of its downloads. */
 @NullMarked
 final class GetOptions {
-    @Option(names = "--from", paramLabel = "NAME", description = "Download from this peer only.")
+    @Option(names = "--from", paramLabel = "NAME", description = "Download from this machine only.")
     @Nullable
     String from;
 

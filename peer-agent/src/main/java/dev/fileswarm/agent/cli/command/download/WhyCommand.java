@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         description = "Explain why a download is slow",
         footer = {
             "",
-            "Names the bottleneck first: a rate limit, the disk, a link, or busy or missing peers. The lines after it would limit the download next. It uses measurements from the last few seconds, and sends no test traffic.",
+            "Names the bottleneck first: a rate limit, the disk, a link, or busy or missing machines. The lines after it would limit the download next. It uses measurements from the last few seconds, and sends no test traffic.",
             "",
             "Examples:",
             "  fileswarm why big.iso",

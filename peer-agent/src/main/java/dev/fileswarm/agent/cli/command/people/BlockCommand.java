@@ -12,17 +12,17 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "block",
-        description = "Block a peer",
+        description = "Block a machine",
         footer = {
             "",
-            "A blocked peer cannot message you or download from you, and sees you as offline. It is not notified.",
+            "A blocked machine cannot message you or download from you, and sees you as offline. It is not notified.",
             "The block applies at once, even if the tracker is unreachable.",
             "",
             "Examples:",
             "  fileswarm block bob"
         })
 public final class BlockCommand extends Command {
-    @Parameters(index = "0", paramLabel = "NAME", description = "Peer to block.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Machine to block.")
     String name;
 
     @Override

@@ -14,7 +14,7 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "blocks",
-        description = "List blocked peers",
+        description = "List blocked machines",
         footer = {"", "Examples:", "  fileswarm blocks"})
 public final class BlocksCommand extends Command {
     @Override

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         description = "Send a message to everyone online",
         footer = {
             "",
-            "Peers that have blocked you do not receive it. A warning gives their number.",
+            "Machines that have blocked you do not receive it. A warning gives their number.",
             "",
             "Examples:",
             "  fileswarm broadcast lunch is ready"

@@ -28,7 +28,7 @@ public final class InboxCommand extends Command {
     @Option(names = "--follow", description = "Wait for new messages until Ctrl-C.")
     boolean follow;
 
-    @Option(names = "--all", description = "Include notices about peers, the tracker and uploads.")
+    @Option(names = "--all", description = "Include notices about machines, the tracker and uploads.")
     boolean all;
 
     private int count;

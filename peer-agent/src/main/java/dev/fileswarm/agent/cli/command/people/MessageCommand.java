@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "message",
-        description = "Send a message to a peer",
+        description = "Send a message to a machine",
         footer = {
             "",
             "The tracker stores the message until it is delivered. Put options before NAME. Starts the agent if",

@@ -25,10 +25,10 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "private",
-        description = "Chat with a peer over a direct, encrypted link",
+        description = "Chat with a machine over a direct, encrypted link",
         footer = {
             "",
-            "Messages are encrypted and bypass the tracker. Sending succeeds once the peer has stored the message.",
+            "Messages are encrypted and bypass the tracker. Sending succeeds once the machine has stored the message.",
             "Replies appear in \"fileswarm inbox\". Put options before the action.",
             "",
             "Examples:",
@@ -44,7 +44,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     @Parameters(index = "0", paramLabel = WORDS, description = "The action (default: say).")
     String what;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The peer.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The machine.")
     String name;
 
     @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "The message.")

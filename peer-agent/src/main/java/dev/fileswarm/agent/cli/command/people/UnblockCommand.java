@@ -10,10 +10,10 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "unblock",
-        description = "Unblock a peer",
+        description = "Unblock a machine",
         footer = {"", "Examples:", "  fileswarm unblock bob"})
 public final class UnblockCommand extends Command {
-    @Parameters(index = "0", paramLabel = "NAME", description = "Peer to unblock.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Machine to unblock.")
     String name;
 
     @Override

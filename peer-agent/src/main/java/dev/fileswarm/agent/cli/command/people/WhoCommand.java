@@ -23,27 +23,27 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "who",
-        description = "List the peers that are online",
+        description = "List the machines that are online",
         footer = {"", "Examples:", "  fileswarm who", "  fileswarm who --since 10m", "  fileswarm who bob --json"})
 public final class WhoCommand extends Command {
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "Show only this peer, even if it is offline.")
+            description = "Show only this machine, even if it is offline.")
     String name;
 
     @Option(
             names = "--since",
             paramLabel = "D",
-            description = "Include peers seen within this duration, such as 90s, 10m or 3d.")
+            description = "Include machines seen within this duration, such as 90s, 10m or 3d.")
     String since;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "10000",
-            description = "Show at most N peers (default: ${DEFAULT-VALUE}).")
+            description = "Show at most N machines (default: ${DEFAULT-VALUE}).")
     int limit;
 
     @Override

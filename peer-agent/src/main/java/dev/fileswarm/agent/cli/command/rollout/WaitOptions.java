@@ -34,7 +34,7 @@ public final class WaitOptions {
     @Nullable
     String requirement;
 
-    @Option(names = "--wait-copies", paramLabel = "N", description = "Wait until N other peers hold the version.")
+    @Option(names = "--wait-copies", paramLabel = "N", description = "Wait until N other machines hold the version.")
     @Nullable
     Integer copies;
 

@@ -54,7 +54,7 @@ public final class DiffCommand extends Command {
     @Option(
             names = "--give-up-after",
             paramLabel = "SECONDS",
-            description = "Fail if no peer with an index is online for this long.")
+            description = "Fail if no machine with an index is online for this long.")
     @Nullable
     Long giveUpAfter;
 

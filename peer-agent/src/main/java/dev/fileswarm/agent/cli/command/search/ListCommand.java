@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "list",
-        description = "List the files that online peers offer",
+        description = "List the files that online machines offer",
         footer = {
             "",
             "Addresses are shown only if you are signed in. Other commands accept the ID in place of a name.",
@@ -48,7 +48,7 @@ public final class ListCommand extends Command {
     @Option(names = "--artifacts", description = "Include artifacts (the default on a terminal).")
     boolean artifacts;
 
-    @Option(names = "--all", description = "Include the files of offline peers.")
+    @Option(names = "--all", description = "Include the files of offline machines.")
     boolean all;
 
     @Option(

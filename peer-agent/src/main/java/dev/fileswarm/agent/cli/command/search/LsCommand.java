@@ -44,7 +44,7 @@ public final class LsCommand extends Command {
     @Option(
             names = "--give-up-after",
             paramLabel = "SECONDS",
-            description = "Fail if no peer with the index is online for this long.")
+            description = "Fail if no machine with the index is online for this long.")
     @Nullable
     Long giveUpAfter;
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "search-chunk",
-        description = "List the online peers that have certain chunks",
+        description = "List the online machines that have certain chunks",
         footer = {"", "Examples:", "  fileswarm search-chunk big.iso 0 2 3", "  fileswarm search-chunk 3fa9c1d2 0-7,12"
         })
 public final class SearchChunkCommand extends Command {

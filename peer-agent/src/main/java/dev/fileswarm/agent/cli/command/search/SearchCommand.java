@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description = "Search for files by name",
         footer = {
             "",
-            "Each WORD must match the start of a word in the name, ignoring case and accents. Includes offline peers.",
+            "Each WORD must match the start of a word in the name, ignoring case and accents. Includes offline machines.",
             "",
             "Examples:",
             "  fileswarm search ubuntu iso",
@@ -38,7 +38,7 @@ public final class SearchCommand extends Command implements Lacking {
     @Parameters(arity = "0..*", paramLabel = "WORD", description = "Words or prefixes to search for.")
     List<String> words = List.of();
 
-    @Option(names = "--owner", paramLabel = "NAME", description = "Only files that this peer offers.")
+    @Option(names = "--owner", paramLabel = "NAME", description = "Only files that this machine offers.")
     String owner;
 
     @Option(names = "--min-size", paramLabel = "SIZE", description = "Only files of at least this size, such as 10MiB.")
@@ -50,7 +50,7 @@ public final class SearchCommand extends Command implements Lacking {
     @Option(names = "--artifacts", description = "Include artifacts (the default on a terminal).")
     boolean artifacts;
 
-    @Option(names = "--online", description = "Only files of online peers.")
+    @Option(names = "--online", description = "Only files of online machines.")
     boolean online;
 
     @Option(

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "search-file",
-        description = "List the online peers that have a file",
+        description = "List the online machines that have a file",
         footer = {
             "",
             "Examples:",

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "BY is the owner or writer who pushed the version. COPIES is the number of online",
-            "peers that hold all of it.",
+            "machines that hold all of it.",
             "",
             "Examples:",
             "  fileswarm versions anna/model",

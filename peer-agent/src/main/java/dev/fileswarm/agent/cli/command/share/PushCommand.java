@@ -63,7 +63,7 @@ import picocli.CommandLine.Parameters;
             "and on all that were online at the start. A failure or the timeout is status 1.",
             "",
             "With FILESWARM_WRITER_KEY and FILESWARM_JOIN_LINK set, it runs as a CI job: it",
-            "waits for at least one other copy, and leaves no agent or member behind.",
+            "waits for at least one other copy, and leaves no agent or registration behind.",
             "",
             "Examples:",
             "  fileswarm push ./checkpoint model -m 'epoch 12'",

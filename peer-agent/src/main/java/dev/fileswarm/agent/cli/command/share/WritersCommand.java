@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @CommandLine.Command(
         name = "writers",
-        description = "List, add or remove the peers that may push to an artifact",
+        description = "List, add or remove the machines that may push to an artifact",
         footer = {
             "",
             "A writer pushes, tags and rolls out as OWNER/NAME under its own key, and so",
@@ -63,7 +63,7 @@ public final class WritersCommand extends Command {
     @Nullable
     Action action;
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "PEER", description = "The peer to add or remove.")
+    @Parameters(index = "2", arity = "0..1", paramLabel = "PEER", description = "The machine to add or remove.")
     @Nullable
     String peer;
 
