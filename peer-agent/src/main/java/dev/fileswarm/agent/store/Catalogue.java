@@ -106,12 +106,7 @@ public final class Catalogue implements AutoCloseable {
         return call(CatalogueTables::downloads);
     }
 
-    /** @return whether there was one */
-    public boolean removeDownload(Path folder, String name) {
-        return removeDownload(folder, name, Map.of(), List.of());
-    }
-
-    /** Removes an entry and changes values in one commit. */
+    /** Removes an entry and changes values in one commit. Returns whether there was an entry. */
     public boolean removeDownload(Path folder, String name, Map<String, String> kept, Collection<String> dropped) {
         return change(true, open -> {
             kept.forEach(open::value);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -127,8 +128,10 @@ class CatalogueTest {
         }
         try (Catalogue catalogue = Catalogue.open(folder)) {
             assertThat(catalogue.downloads()).containsExactly(finished, paused);
-            assertThat(catalogue.removeDownload(Path.of("/in"), "b")).isTrue();
-            assertThat(catalogue.removeDownload(Path.of("/in"), "b")).isFalse();
+            assertThat(catalogue.removeDownload(Path.of("/in"), "b", Map.of(), List.of()))
+                    .isTrue();
+            assertThat(catalogue.removeDownload(Path.of("/in"), "b", Map.of(), List.of()))
+                    .isFalse();
         }
     }
 
