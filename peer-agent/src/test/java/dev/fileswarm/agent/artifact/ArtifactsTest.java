@@ -4,6 +4,7 @@ import static dev.fileswarm.agent.artifact.ArtifactAgents.BODY;
 import static dev.fileswarm.agent.artifact.ArtifactAgents.assertFails;
 import static dev.fileswarm.agent.artifact.ArtifactAgents.tree;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
@@ -95,6 +96,18 @@ class ArtifactsTest {
                                 0),
                         false));
         assertThat(pinnedByBen()).contains(annasKey.key());
+    }
+
+    @Test
+    void aPushIsRefusedIfTheTrackerHasLostTheReaders() throws Exception {
+        agents.closeAgents();
+        try (Catalogue catalogue = Catalogue.open(homes.resolve("anna"))) {
+            catalogue.value("grant/anna/model", "");
+        }
+        Readers readers = agents.agent("anna", annasKey, "anna").readers();
+
+        assertThatThrownBy(() -> readers.saltForPush(Reference.parse("model"))).hasMessageContaining("would be public");
+        assertThat(readers.saltForPush(Reference.parse("other"))).isEmpty();
     }
 
     @Test
