@@ -109,7 +109,8 @@ def keep_private(owner: Machine, earlier: Machine) -> None:
     reference = f"{owner.name}/{name}"
     (owner.folder / name).write_bytes(random.Random(name).randbytes(FILE_BYTES))
     pushed = json.loads(owner.run("push", name, "--readers", earlier.name, "--json").splitlines()[-1])
-    for content in (pushed["body"], pushed["tree"].removeprefix("tree-")):
+    body = owner.run("id", name).split()[0]  # the body of a single file has that file's id
+    for content in (body, pushed["tree"].removeprefix("tree-")):
         earlier.run("get", content, "--give-up-after", "3", status=NO_SOURCE)
     require(name not in earlier.run("list"), f"{earlier.name} lists {reference}")
     if not earlier.release.has_artifacts:
@@ -127,7 +128,7 @@ def refuse_readers(owner: Machine) -> None:
     """An earlier tracker cannot keep an artifact private, so nothing is pushed."""
     (owner.folder / "secret").write_text("secret")
     refusal = owner.release.attempt(owner.name, "push", "secret", "--readers", "@gpu", "--json").stderr
-    require("readers-unsupported" in refusal and "secret" not in owner.run("list"), f"--readers gave: {refusal}")
+    require("tracker-too-old" in refusal and "secret" not in owner.run("list"), f"--readers gave: {refusal}")
 
 
 def check(checkouts: list[Path], tracker_index: int) -> None:

@@ -74,7 +74,7 @@ public final class Readers implements ReadersService {
 
     private Change change(String artifact, Call<ReaderList> edit) throws AgentException {
         return call(parse(artifact), (owner, name) -> {
-            requireSupport();
+            TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
             ReaderList former = tracker.artifacts().readers(owner, name).orElse(null);
             ReaderList list = edit.run(owner, name);
             grants.renew(new Reference(owner, name, Reference.Tag.LATEST));
@@ -83,17 +83,6 @@ public final class Readers implements ReadersService {
                     former,
                     former == null && tracker.artifacts().sequence(owner, name).lastNumber() > 0);
         });
-    }
-
-    private void requireSupport() throws TrackerException, AgentException {
-        List<String> outdated = tracker.trackersWithout(TrackerFeature.READERS);
-        if (outdated.isEmpty()) return;
-        throw new AgentException(
-                AgentException.Kind.FAILED,
-                "readers-unsupported",
-                "the tracker at " + String.join(", ", outdated)
-                        + " cannot keep an artifact private, so nothing was changed",
-                "ask its operator to upgrade all trackers to 0.3.0 or later");
     }
 
     private <T> T call(Reference artifact, Call<T> call) throws AgentException {

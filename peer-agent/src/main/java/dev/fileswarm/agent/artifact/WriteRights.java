@@ -52,17 +52,7 @@ final class WriteRights {
     }
 
     void requireWriterKeySupport() throws AgentException {
-        try {
-            List<String> earlier = tracker.trackersWithout(TrackerFeature.WRITER_KEYS);
-            if (earlier.isEmpty()) return;
-            throw new AgentException(
-                    AgentException.Kind.FAILED,
-                    "tracker-too-old",
-                    "the tracker at " + earlier.getFirst() + " does not support writer keys",
-                    "ask its operator to upgrade it");
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
+        TrackerProblems.requireFeature(tracker, TrackerFeature.WRITER_KEYS, "writer keys");
     }
 
     /** Prefers the member's own entry on the list to that of a writer key, as the tracker does. */

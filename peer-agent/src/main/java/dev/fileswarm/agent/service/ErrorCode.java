@@ -54,6 +54,7 @@ public enum ErrorCode {
     SUBSCRIPTION_NOT_FOUND("subscription-not-found", Kind.NOT_FOUND),
     SUBSCRIPTION_CONFLICT("subscription-conflict", Kind.FAILED),
     ROLLOUTS_UNSUPPORTED("rollouts-unsupported", Kind.NOT_FOUND),
+    TRACKER_TOO_OLD("tracker-too-old", Kind.FAILED),
 
     FILE_NOT_FOUND("file-not-found", Kind.NOT_FOUND),
     FILE_UNREADABLE("file-unreadable", Kind.FAILED),

@@ -2,11 +2,14 @@ package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerFeature;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.agent.tracker.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.TrackerUntrustedException;
 import dev.fileswarm.agent.tracker.UnreadableAnswerException;
+import java.util.List;
 
 /** What the tracker's refusals mean for a person who asked the agent for something. */
 public final class TrackerProblems {
@@ -35,6 +38,25 @@ public final class TrackerProblems {
                         odd.getMessage(),
                         "check the tracker's address: fileswarm paths");
         };
+    }
+
+    /**
+     * Refuses an operation unless every known tracker has the feature, since one without it would ignore what the user asked for.
+     *
+     * @param what the feature in the user's words
+     */
+    public static void requireFeature(TrackerClient tracker, TrackerFeature feature, String what)
+            throws AgentException {
+        try {
+            List<String> outdated = tracker.trackersWithout(feature);
+            if (outdated.isEmpty()) return;
+            throw new AgentException(
+                    ErrorCode.TRACKER_TOO_OLD,
+                    "the tracker at " + String.join(", ", outdated) + " is too old for " + what,
+                    "ask its operator to upgrade every tracker of the cluster");
+        } catch (TrackerException e) {
+            throw of(e);
+        }
     }
 
     private static AgentException.Kind kindOf(TrackerProblemException problem) {

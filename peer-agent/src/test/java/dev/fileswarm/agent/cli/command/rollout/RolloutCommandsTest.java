@@ -224,7 +224,7 @@ class RolloutCommandsTest {
         homes.tracker().features = Set.of(TrackerFeature.AGENT_VERSION);
         try {
             for (String command : List.of("push SOURCE NAME ", "rollout start NAME:v1 ", "rollback NAME "))
-                assertThat(run(anna, command + options + " --json").err()).contains("rollouts-unsupported");
+                assertThat(run(anna, command + options + " --json").err()).contains("tracker-too-old");
         } finally {
             homes.tracker().features = all;
         }
