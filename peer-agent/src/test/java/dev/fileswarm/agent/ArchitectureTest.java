@@ -46,10 +46,11 @@ class ArchitectureTest {
             Map.entry("tree", Set.of("model", "hash")),
             Map.entry("tree.scan", Set.of("tree", "model", "hash")),
             Map.entry("tree.staging", Set.of("tree", "store", "hash", "model")),
-            Map.entry("tree.reuse", Set.of("tree.staging", "tree", "store", "hash", "model")),
+            Map.entry("tree.reuse", Set.of("delta", "tree.staging", "tree", "store", "hash", "model")),
             Map.entry(
                     "tree.share",
                     Set.of(
+                            "delta",
                             "library",
                             "tree.reuse",
                             "tree.staging",
@@ -64,6 +65,7 @@ class ArchitectureTest {
                             "hash",
                             "model")),
             Map.entry("wire", Set.of("model")),
+            Map.entry("delta", Set.of("wire", "model")),
             Map.entry("store", Set.of("model", "hash", "time")),
             Map.entry("tracker", Set.of("model", "time")),
             Map.entry("rollout", Set.of("service", "tracker", "model")),
@@ -73,10 +75,10 @@ class ArchitectureTest {
             Map.entry("transport.tcp", Set.of("transport", "wire", "model", "time")),
             Map.entry("transport.udp", Set.of("transport", "wire", "model", "time")),
             Map.entry("session", Set.of("wire", "model")),
-            Map.entry("transfer", Set.of("selection", "session", "transport", "wire", "model", "time")),
+            Map.entry("transfer", Set.of("delta", "selection", "session", "transport", "wire", "model", "time")),
             Map.entry(
                     "download.engine",
-                    Set.of("selection", "diagnosis", "store", "hash", "transfer", "wire", "model", "time")),
+                    Set.of("delta", "selection", "diagnosis", "store", "hash", "transfer", "wire", "model", "time")),
             Map.entry("library", Set.of("tree", "store", "hash", "transfer", "model")),
             Map.entry("serve", Set.of("library", "store", "hash", "transfer", "model", "time")),
             Map.entry("chat", Set.of("session", "transfer", "transport", "wire", "model", "time")),
@@ -121,6 +123,7 @@ class ArchitectureTest {
             Map.entry(
                     "download.targets",
                     Set.of(
+                            "delta",
                             "library",
                             "selection",
                             "tree.share",

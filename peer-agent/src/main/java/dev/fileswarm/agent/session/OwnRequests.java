@@ -2,8 +2,11 @@ package dev.fileswarm.agent.session;
 
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.wire.Blocks;
+import dev.fileswarm.agent.wire.DeltaBase;
+import dev.fileswarm.agent.wire.DeltaBlocks;
 import dev.fileswarm.agent.wire.Hashes;
 import dev.fileswarm.agent.wire.HashesRequest;
 import dev.fileswarm.agent.wire.Request;
@@ -13,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -62,8 +66,8 @@ final class OwnRequests {
         }
     }
 
-    Request askBlocks(ContentId content, BlockRun run, boolean onLane) {
-        Request request = new Request(nextNumber(), content, run);
+    Request askBlocks(ContentId content, BlockRun run, Optional<DeltaBase> base, boolean onLane) {
+        Request request = new Request(nextNumber(), content, run, base);
         open.put(request.request(), new OpenBlocks(request, onLane));
         return request;
     }
@@ -88,6 +92,24 @@ final class OwnRequests {
             case OpenHashes _ -> lateBlocksAllowed += BLOCKS_PER_HASHES;
         }
         return true;
+    }
+
+    /** The request for blocks with this number, if its blocks are still taken. */
+    Optional<Request> find(int number) {
+        OpenBlocks asked = open.get(number) instanceof OpenBlocks blocks ? blocks : cancelled.get(number);
+        return Optional.ofNullable(asked).map(blocks -> blocks.request);
+    }
+
+    /** Drops a frame and all later ones of its request. Returns the content, if the request was open. */
+    Optional<ContentId> discard(DeltaBlocks frame) throws WireException {
+        Open request = open.get(frame.request());
+        if (request != null && find(frame.request()).flatMap(Request::base).isEmpty()) {
+            throw unexpected("DELTA_BLOCKS: request", "one with a base", Integer.toUnsignedString(frame.request()));
+        }
+        cancel(frame.request());
+        cancelled.remove(frame.request());
+        late("DELTA_BLOCKS", frame.request(), Math.ceilDiv(frame.sizeBytes(), ChunkLayout.BLOCK_BYTES));
+        return Optional.ofNullable(request).map(Open::content);
     }
 
     /** Forgets all requests that were to be answered on the lane. @return them */

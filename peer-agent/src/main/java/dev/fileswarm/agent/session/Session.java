@@ -9,6 +9,8 @@ import dev.fileswarm.agent.wire.Busy;
 import dev.fileswarm.agent.wire.Cancel;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.CompressedBlocks;
+import dev.fileswarm.agent.wire.DeltaBase;
+import dev.fileswarm.agent.wire.DeltaBlocks;
 import dev.fileswarm.agent.wire.Follow;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.Goodbye;
@@ -177,7 +179,17 @@ public final class Session {
      * @return what to send, with its number; nothing if the content is not followed any more
      */
     public Optional<Request> requestBlocks(ContentId content, BlockRun run, boolean onLane) {
-        return mayAsk(content) ? Optional.of(ownRequests.askBlocks(content, run, onLane)) : Optional.empty();
+        return requestBlocks(content, run, Optional.empty(), onLane);
+    }
+
+    /** The same, with a base against which the other side may answer. */
+    public Optional<Request> requestBlocks(ContentId content, BlockRun run, Optional<DeltaBase> base, boolean onLane) {
+        return mayAsk(content) ? Optional.of(ownRequests.askBlocks(content, run, base, onLane)) : Optional.empty();
+    }
+
+    /** This side's request for blocks with this number, if its blocks are still taken. */
+    public Optional<Request> ownRequest(int number) {
+        return ownRequests.find(number);
     }
 
     /**
@@ -292,6 +304,7 @@ public final class Session {
             case Blocks blocks -> optional(ownRequests.take(blocks));
             case CompressedBlocks _ ->
                 throw new IllegalArgumentException("blocks are inflated before the session takes them");
+            case DeltaBlocks undecoded -> receivedUndecoded(undecoded);
             case AcceptCompression accepted -> List.of(new Action.TakeCompression(accepted));
             case PresentGrant presented -> List.of(new Action.TakeGrant(presented));
             case Hashes hashes -> optional(ownRequests.take(hashes));
@@ -328,6 +341,16 @@ public final class Session {
         }
         followedByThem.add(follow.content());
         return List.of(new Action.AnnounceHeld(follow.content()));
+    }
+
+    /** A delta reaches the session only if it could not be decoded. The follower then requests the rest again. */
+    private List<Action> receivedUndecoded(DeltaBlocks frame) throws WireException {
+        int request = frame.request();
+        return ownRequests
+                .discard(frame)
+                .map(content ->
+                        List.<Action>of(new Action.Send(new Cancel(request)), new Action.TellBusy(content, request, 0)))
+                .orElse(List.of());
     }
 
     private List<Action> receivedBusy(Busy busy) throws WireException {

@@ -19,7 +19,17 @@ final class CompressionTuner {
     /** Compression must beat sending raw by this factor, since it also costs the receiver. */
     private static final double MIN_GAIN = 1.1;
 
+    /** A trial fills the socket's buffer with raw blocks, which must be little beside the rest of the transfer. */
+    private static final long MIN_BYTES_PER_TRIAL = 16 << 20;
+
+    /** After this time, a trial ends as soon as it is {@link #HOPELESS_FACTOR} times slower than the other way. */
+    private static final long MIN_TRIAL_NANOS = 30_000_000L;
+
+    private static final double HOPELESS_FACTOR = 3;
+
     private boolean compresses = true;
+    private boolean isTrial;
+    private long bytesSinceTrial;
     private double compressedBytesPerNano;
     private double rawBytesPerNano;
     private long nextTrialNanos;
@@ -50,14 +60,23 @@ final class CompressionTuner {
         long elapsedNanos = nowNanos - windowStartNanos;
         if (wasIdle) {
             // Frames this rare cost nothing to compress, and a window with a pause in it measures nothing.
+            isTrial = false;
             compresses = true;
             startWindow(busyNanos, nowNanos);
-        } else if (elapsedNanos >= WINDOW_NANOS) {
+        } else if (elapsedNanos >= WINDOW_NANOS || isHopelessTrial(elapsedNanos)) {
             double load = (double) (busyNanos - windowStartBusyNanos) / elapsedNanos;
             endWindow((double) windowBytes / elapsedNanos, load, nowNanos);
             startWindow(busyNanos, nowNanos);
         }
         windowBytes += rawBytes;
+        bytesSinceTrial += rawBytes;
+    }
+
+    private boolean isHopelessTrial(long elapsedNanos) {
+        double otherBytesPerNano = compresses ? rawBytesPerNano : compressedBytesPerNano;
+        return isTrial
+                && elapsedNanos >= MIN_TRIAL_NANOS
+                && HOPELESS_FACTOR * windowBytes < otherBytesPerNano * elapsedNanos;
     }
 
     private void startWindow(long busyNanos, long nowNanos) {
@@ -67,11 +86,14 @@ final class CompressionTuner {
     }
 
     private void endWindow(double bytesPerNano, double load, long nowNanos) {
+        isTrial = false;
         if (compresses) compressedBytesPerNano = bytesPerNano;
         else rawBytesPerNano = bytesPerNano;
 
         if (compresses && load < LIGHT_LOAD) return;
-        if (nowNanos - nextTrialNanos >= 0) {
+        if (nowNanos - nextTrialNanos >= 0 && bytesSinceTrial >= MIN_BYTES_PER_TRIAL) {
+            isTrial = true;
+            bytesSinceTrial = 0;
             nextTrialNanos = nowNanos + TRIAL_INTERVAL_NANOS;
             compresses = !compresses;
         } else {

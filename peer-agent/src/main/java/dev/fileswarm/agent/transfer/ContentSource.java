@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.transfer;
 
+import dev.fileswarm.agent.delta.BaseContent;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
@@ -29,6 +30,11 @@ public interface ContentSource {
 
     /** The chunk hashes from {@code first} on, 32 bytes each; null while the manifest is not known. */
     byte[] chunkHashes(int first, int count) throws IOException;
+
+    /** The chunks that are held now, as the base of deltas. */
+    default BaseContent asBase() {
+        return new BaseContent(content(), held(), this::read);
+    }
 
     /** Somebody got bytes from here that are not what the content's hashes say. Returns at once. */
     default void doubted() {}

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.transfer;
 
+import dev.fileswarm.agent.delta.LocalBase;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
@@ -8,6 +9,7 @@ import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.RefuseReason;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Hears what one linked peer says about one content. Called on that link's reader thread, one call at a time; while a call
@@ -17,6 +19,11 @@ public interface Follower {
     /** The scope in which the received bytes are stored. Only its grant is shown to the peer. */
     default Scope scope() {
         return Scope.PUBLIC;
+    }
+
+    /** The base against which blocks may be requested. */
+    default Optional<LocalBase> base() {
+        return Optional.empty();
     }
 
     /** What the peer holds now; replaces what was known. The set is the callee's. */

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.transport.Lane;
 import dev.fileswarm.agent.wire.Blocks;
 import dev.fileswarm.agent.wire.Busy;
 import dev.fileswarm.agent.wire.CompressedBlocks;
+import dev.fileswarm.agent.wire.DeltaBlocks;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.Refuse;
 import dev.fileswarm.agent.wire.WireException;
@@ -64,6 +65,7 @@ final class LaneThreads {
     private static Frame requireAnswer(Frame frame) throws WireException {
         if (frame instanceof Blocks
                 || frame instanceof CompressedBlocks
+                || frame instanceof DeltaBlocks
                 || frame instanceof Busy
                 || frame instanceof Refuse) return frame;
         throw new WireException("lane: expected BLOCKS, BUSY or REFUSE, came "

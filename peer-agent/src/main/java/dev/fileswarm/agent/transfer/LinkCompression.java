@@ -11,11 +11,12 @@ import dev.fileswarm.agent.wire.WireException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/** Negotiates compression on one link, and applies it to the frames of the link and of its lane. Thread-safe. */
+/** Negotiates compression and deltas on one link and its lane, and decides when they are worth their time. Thread-safe. */
 @NullMarked
 final class LinkCompression {
     /** Smaller contents arrive faster than the zstd library loads. */
@@ -31,8 +32,10 @@ final class LinkCompression {
 
     private final Compression mode;
     private final Clock clock;
-    private final AtomicBoolean acceptsHere = new AtomicBoolean();
-    private volatile boolean acceptsThere;
+
+    // The codecs that each side has announced, as bits.
+    private final AtomicInteger codecsHere = new AtomicInteger();
+    private final AtomicInteger codecsThere = new AtomicInteger();
 
     @GuardedBy("this")
     private final CompressionTuner tuner;
@@ -45,31 +48,65 @@ final class LinkCompression {
 
     /** The frame to send before requesting blocks of this content, at most once. May block while the library loads. */
     Optional<Frame> announcementFor(ContentId content) {
-        boolean isDue = mode != Compression.OFF
-                && content.sizeBytes() >= MIN_CONTENT_BYTES
-                && ZstdBlocks.isAvailable()
-                && acceptsHere.compareAndSet(false, true);
-        return isDue ? Optional.of(new AcceptCompression(AcceptCompression.ZSTD)) : Optional.empty();
+        return isWorthDecoding(content) ? announce(AcceptCompression.ZSTD) : Optional.empty();
     }
 
-    void peerAccepts(AcceptCompression announcement) {
-        acceptsThere = announcement.acceptsZstd();
+    /** The same before following a content that has a base. The peer's answer then precedes its chunk map. */
+    Optional<Frame> deltaAnnouncementFor(ContentId content) {
+        return isWorthDecoding(content)
+                ? announce(AcceptCompression.ZSTD | AcceptCompression.DELTAS)
+                : Optional.empty();
+    }
+
+    private boolean isWorthDecoding(ContentId content) {
+        return mode != Compression.OFF && content.sizeBytes() >= MIN_CONTENT_BYTES && ZstdBlocks.isAvailable();
+    }
+
+    private Optional<Frame> announce(int codecs) {
+        int before = codecsHere.getAndUpdate(announced -> announced | codecs);
+        return (before | codecs) == before ? Optional.empty() : Optional.of(new AcceptCompression(before | codecs));
+    }
+
+    /** Takes the peer's announcement, and returns the answer to it, if one is due. Does not block. */
+    Optional<Frame> peerAccepts(AcceptCompression announcement) {
+        codecsThere.updateAndGet(announced -> announced | announcement.codecs());
+        return announcement.acceptsDeltas() && mode != Compression.OFF
+                ? announce(AcceptCompression.DELTAS)
+                : Optional.empty();
+    }
+
+    boolean mayRequestDeltas(ContentId content) {
+        return has(codecsThere, AcceptCompression.DELTAS) && isWorthDecoding(content);
+    }
+
+    private static boolean has(AtomicInteger codecs, int codec) {
+        return (codecs.get() & codec) != 0;
     }
 
     Blocks inflate(CompressedBlocks frame) throws WireException {
-        if (!acceptsHere.get()) throw new WireException("frame: type: expected BLOCKS, came COMPRESSED_BLOCKS");
+        if (!has(codecsHere, AcceptCompression.ZSTD))
+            throw new WireException("frame: type: expected BLOCKS, came COMPRESSED_BLOCKS");
         return ZstdBlocks.inflate(frame);
+    }
+
+    /** Whether to try a delta or compression for these blocks. Call it once for each frame that is sent. */
+    boolean shouldEncode(Blocks blocks) {
+        if (mode == Compression.OFF || !has(codecsThere, AcceptCompression.ZSTD)) return false;
+        return mode == Compression.ON || isFaster(blocks);
     }
 
     /** Returns the blocks compressed, or empty if they are to be sent as they are. */
     Optional<CompressedBlocks> compress(Blocks blocks) {
-        if (mode == Compression.OFF || !acceptsThere) return Optional.empty();
-        if ((mode == Compression.AUTO && !isFaster(blocks)) || looksRandom(blocks.data()) || !ZstdBlocks.isAvailable())
-            return Optional.empty();
+        return looksRandom(blocks.data()) ? Optional.empty() : timed(() -> ZstdBlocks.compress(blocks));
+    }
+
+    /** Runs an encoder that needs zstd, and counts its time. */
+    <F extends Frame> Optional<F> timed(Supplier<Optional<F>> encoder) {
+        if (!ZstdBlocks.isAvailable()) return Optional.empty();
         long startNanos = clock.nanos();
-        Optional<CompressedBlocks> compressed = ZstdBlocks.compress(blocks);
+        Optional<F> encoded = encoder.get();
         BUSY_NANOS.addAndGet(clock.nanos() - startNanos);
-        return compressed;
+        return encoded;
     }
 
     private synchronized boolean isFaster(Blocks blocks) {

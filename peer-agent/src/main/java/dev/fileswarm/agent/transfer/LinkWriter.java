@@ -7,13 +7,11 @@ import dev.fileswarm.agent.time.Clock;
 import dev.fileswarm.agent.transport.FrameChannel;
 import dev.fileswarm.agent.transport.Lane;
 import dev.fileswarm.agent.wire.Blocks;
-import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HashesRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -28,7 +26,7 @@ final class LinkWriter {
     private final Outbox outbox; // guarded by lock
     private final Uploads uploads;
     private final Function<ContentId, Scope> peerScopes;
-    private final LinkCompression compression;
+    private final BlockEncoder encoder;
     private final Consumer<ServeJob> onServed; // called with the lock held
     private final Clock clock;
 
@@ -57,7 +55,7 @@ final class LinkWriter {
         this.outbox = outbox;
         this.uploads = uploads;
         this.peerScopes = peerScopes;
-        this.compression = compression;
+        this.encoder = new BlockEncoder(uploads, compression);
         this.onServed = onServed;
         this.clock = clock;
     }
@@ -140,16 +138,17 @@ final class LinkWriter {
         } finally {
             lock.unlock();
         }
-        if (answer.frame() instanceof Blocks blocks) send(peer, job, blocks);
+        if (job instanceof ServeJob.OfBlocks asked && answer.frame() instanceof Blocks blocks)
+            send(peer, asked, blocks);
         else link.send(answer.frame());
     }
 
-    private void send(PeerName peer, ServeJob job, Blocks blocks) throws IOException {
+    private void send(PeerName peer, ServeJob.OfBlocks job, Blocks blocks) throws IOException, InterruptedException {
         int bytes = blocks.data().remaining();
         uploads.sending(peer, job.content(), bytes, link instanceof Lane lane ? lane : null);
-        Optional<CompressedBlocks> compressed = compression.compress(blocks);
-        link.send(compressed.isPresent() ? compressed.get() : blocks);
-        uploads.gate().sent(bytes - compressed.map(CompressedBlocks::savedBytes).orElse(0));
+        BlockEncoder.Encoded encoded = encoder.encode(job, blocks, peerScopes.apply(job.content()));
+        link.send(encoded.frame());
+        uploads.gate().sent(encoded.dataBytes());
     }
 
     private Outbox.Work next() {

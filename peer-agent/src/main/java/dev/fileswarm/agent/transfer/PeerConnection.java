@@ -18,7 +18,7 @@ import dev.fileswarm.agent.transport.Lanes;
 import dev.fileswarm.agent.transport.Link;
 import dev.fileswarm.agent.wire.AcceptCompression;
 import dev.fileswarm.agent.wire.CloseReason;
-import dev.fileswarm.agent.wire.CompressedBlocks;
+import dev.fileswarm.agent.wire.DeltaBase;
 import dev.fileswarm.agent.wire.Follow;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HashesRequest;
@@ -29,15 +29,12 @@ import dev.fileswarm.agent.wire.PrivateText;
 import dev.fileswarm.agent.wire.Request;
 import dev.fileswarm.agent.wire.Suggest;
 import dev.fileswarm.agent.wire.WireException;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a session on a link: one thread reads, one writes, and whoever calls the methods of {@link RemotePeer} is a third.
@@ -46,7 +43,6 @@ import org.slf4j.LoggerFactory;
  * the reader.
  */
 final class PeerConnection implements Leading.Led {
-    private static final Logger log = LoggerFactory.getLogger(PeerConnection.class);
 
     private final Link link;
     private final Clock clock;
@@ -62,6 +58,7 @@ final class PeerConnection implements Leading.Led {
     private final Outbox outbox = new Outbox(); // guarded by lock
     private final Followers followers;
     private final Deliveries deliveries;
+    private final BlockDecoder decoder;
     private final ConnectionLane lane; // guarded by lock
 
     private volatile PeerName name; // set once, when the session opens
@@ -113,15 +110,14 @@ final class PeerConnection implements Leading.Led {
         this.writer = new LinkWriter(link, lock, outbox, uploads, grants::scopeOf, compression, this::served, clock);
         this.uploads = uploads;
         this.followers = new Followers(lock);
+        this.decoder = new BlockDecoder(lock, session, followers, compression);
         this.deliveries = new Deliveries(this, owner, followers);
         this.lane = new ConnectionLane(link, lanes, lock, new LaneConnection());
     }
 
     void start() {
-        String address = link.remoteAddress().toString();
         run(session::start);
-        Thread.ofVirtual().name("fileswarm-write-" + address).start(this::writeAll);
-        Thread.ofVirtual().name("fileswarm-read-" + address).start(this::readAll);
+        new LinkThreads(link, this).start(writer);
     }
 
     @Override
@@ -153,6 +149,7 @@ final class PeerConnection implements Leading.Led {
 
     @Override
     public void follow(ContentId content, Follower follower, TransportChoice choice) {
+        Optional<Frame> announcement = follower.base().flatMap(_ -> compression.deltaAnnouncementFor(content));
         lock.lock();
         try {
             if (!session.isClosed()) {
@@ -160,6 +157,7 @@ final class PeerConnection implements Leading.Led {
                 if (followers.put(content, new Following(follower, choice))) {
                     queue(session.unfollow(content, Follow.Wish.DONE)); // whoever followed before does no more
                 }
+                announcement.ifPresent(this::send);
                 presentGrant(content, follower.scope());
                 queue(session.follow(content));
                 // agreed on while the peer tells what it holds, so that the first requests need not wait for it
@@ -196,7 +194,12 @@ final class PeerConnection implements Leading.Led {
                     .of(content)
                     .map(following -> lane.isFor(following.choice))
                     .orElse(false);
-            Optional<Request> request = session.requestBlocks(content, run, onLane);
+            Optional<DeltaBase> base = followers
+                    .of(content)
+                    .filter(_ -> compression.mayRequestDeltas(content))
+                    .flatMap(following -> following.deltas)
+                    .flatMap(deltas -> deltas.baseFor(content, run));
+            Optional<Request> request = session.requestBlocks(content, run, base, onLane);
             if (onLane) request.ifPresent(lane::request);
             else request.ifPresent(this::send);
             return request.map(Request::request).orElse(0);
@@ -293,7 +296,7 @@ final class PeerConnection implements Leading.Led {
 
     /** Gives the link up without a goodbye, which would not arrive. */
     void giveUp(String why) {
-        run(() -> session.lost(why));
+        lost(why);
         link.close();
     }
 
@@ -409,65 +412,26 @@ final class PeerConnection implements Leading.Led {
         if (ending != null && nowNanos - endNanos >= settings.farewell().toNanos()) link.close();
     }
 
-    private void readAll() {
-        try {
-            receiveAll();
-            if (ending.isOwn()) link.drain();
-        } catch (IOException e) {
-            log.debug("Link to {}: {}", link.remoteAddress(), e.getMessage());
-        } finally {
-            run(() -> session.lost("internal error")); // no more than a precaution: the session has ended
-            link.close();
-            bidFarewell();
-        }
+    /** Why the session has closed, once it has. */
+    Optional<Action.Close> ending() {
+        return Optional.ofNullable(ending);
     }
 
-    private void receiveAll() {
-        try {
-            while (ending == null) receiveNext();
-        } catch (WireException e) {
-            run(() -> session.broken(e));
-        } catch (IOException e) {
-            run(() -> session.lost(e.getMessage()));
-        } catch (RuntimeException e) {
-            log.error("The link to {} failed", link.remoteAddress(), e);
-            run(() -> session.close(CloseReason.DONE, "internal error"));
-        }
+    void lost(String why) {
+        run(() -> session.lost(why));
     }
 
-    private void receiveNext() throws IOException, WireException {
-        Frame frame = link.receive();
-        if (frame == null) run(() -> session.lost("closed without a goodbye"));
-        else take(frame, false);
+    /** Called by the reader of the link or of its lane. */
+    void take(Frame frame, boolean onLane) throws WireException {
+        BlockDecoder.Decoded decoded = decoder.decode(frame);
+        deliveries.deliver(
+                queued(() -> session.received(decoded.frame(), clock.nanos())), onLane, decoded.savedBytes());
     }
 
-    /** Inflates outside the lock, so that the link's writer goes on meanwhile. */
-    private void take(Frame frame, boolean onLane) throws WireException {
-        Frame plain = frame instanceof CompressedBlocks compressed ? compression.inflate(compressed) : frame;
-        int savedBytes = frame instanceof CompressedBlocks compressed ? compressed.savedBytes() : 0;
-        deliveries.deliver(queued(() -> session.received(plain, clock.nanos())), onLane, savedBytes);
-    }
-
-    private void bidFarewell() {
+    void bidFarewell() {
         followers.bidFarewell(ending.reason(), ending.why());
         owner.ended(this, ending.reason(), ending.why());
         ended.countDown();
-    }
-
-    private void writeAll() {
-        try {
-            writer.writeAll(() -> name);
-        } catch (IOException e) {
-            run(() -> session.lost(e.getMessage()));
-            link.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            link.close();
-        } catch (RuntimeException e) {
-            log.error("Sending to {} failed", link.remoteAddress(), e);
-            run(() -> session.lost("internal error"));
-            link.close();
-        }
     }
 
     private void served(ServeJob job) {
@@ -503,7 +467,8 @@ final class PeerConnection implements Leading.Led {
                     lane.dropJob(request);
                 }
                 case Action.TakeLaneOffer(LaneOffer offer) -> takeOffer(offer);
-                case Action.TakeCompression(AcceptCompression accepted) -> compression.peerAccepts(accepted);
+                case Action.TakeCompression(AcceptCompression accepted) ->
+                    compression.peerAccepts(accepted).ifPresent(this::send);
                 case Action.EndLane(int number) -> lane.ended(number);
                 case Action.AnnounceHeld(ContentId content) -> outbox.news().addHeld(content);
                 case Action.TellHeld(ContentId content, ChunkSet held) -> {

@@ -33,6 +33,10 @@ sealed interface ServeJob {
             return asked.content();
         }
 
+        Request asked() {
+            return asked;
+        }
+
         boolean isBegun() {
             return nextBlock != asked.run().firstBlock();
         }

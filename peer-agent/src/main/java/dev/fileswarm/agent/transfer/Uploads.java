@@ -18,6 +18,7 @@ import dev.fileswarm.agent.wire.RefuseReason;
 import dev.fileswarm.agent.wire.Request;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,10 @@ final class Uploads {
 
     Frame busy(ServeJob job) {
         return new Busy(job.request(), gate.busyMillis(job));
+    }
+
+    Optional<ContentSource> source(ContentId content, Scope scope) {
+        return Optional.ofNullable(sources.find(content, scope));
     }
 
     /** All that is held of a content now. */

@@ -11,11 +11,14 @@ import org.jspecify.annotations.NullMarked;
 public record AcceptCompression(int codecs) implements Frame {
     public static final int ZSTD = 1;
 
+    /** The sender understands requests with a {@link DeltaBase}. */
+    public static final int DELTAS = 2;
+
     public AcceptCompression {
         Check.range("codecs", codecs, 0, 0xFF);
     }
 
-    public boolean acceptsZstd() {
-        return (codecs & ZSTD) != 0;
+    public boolean acceptsDeltas() {
+        return (codecs & DELTAS) != 0;
     }
 }

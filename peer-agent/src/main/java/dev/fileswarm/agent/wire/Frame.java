@@ -23,4 +23,5 @@ public sealed interface Frame
                 LaneRequest,
                 AcceptCompression,
                 CompressedBlocks,
+                DeltaBlocks,
                 PresentGrant {}

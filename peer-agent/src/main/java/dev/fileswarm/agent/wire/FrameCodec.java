@@ -39,6 +39,13 @@ public final class FrameCodec {
         return switch (frame) {
             case Blocks blocks -> BLOCKS_HEAD_BYTES + blocks.data().remaining();
             case CompressedBlocks blocks -> SMALL_FRAME_BYTES + blocks.data().remaining();
+            case DeltaBlocks blocks -> SMALL_FRAME_BYTES + blocks.data().remaining();
+            case Request request ->
+                LENGTH_BYTES
+                        + FrameType.deltaRequestLength(request.base()
+                                .map(base -> base.matches().size())
+                                .orElse(0));
+            case LaneRequest(Request request) -> roomFor(request);
             case Hashes hashes -> SMALL_FRAME_BYTES + hashes.hashes().length;
             case HaveMore more -> SMALL_FRAME_BYTES + 4 * more.chunks().size();
             case Suggest suggest -> SMALL_FRAME_BYTES + 4 * suggest.chunks().size();
@@ -49,14 +56,12 @@ public final class FrameCodec {
             case PrivateText _ -> SMALL_FRAME_BYTES + PrivateText.MAX_TEXT_BYTES;
             case Follow _,
                     HashesRequest _,
-                    Request _,
                     Cancel _,
                     Busy _,
                     Ping _,
                     Pong _,
                     LaneOffer _,
                     LaneEnd _,
-                    LaneRequest _,
                     AcceptCompression _ -> SMALL_FRAME_BYTES;
         };
     }

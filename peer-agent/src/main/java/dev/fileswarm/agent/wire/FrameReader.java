@@ -11,6 +11,7 @@ import dev.fileswarm.agent.model.PeerName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads one frame from its body, all of it, and nothing beyond it. */
 final class FrameReader {
@@ -55,6 +56,16 @@ final class FrameReader {
                 new LaneOffer(body.index("number"), body.u16("port"), body.bytes("random", LaneOffer.RANDOM_BYTES));
             case LANE_END -> new LaneEnd(body.index("number"));
             case LANE_REQUEST -> new LaneRequest(request());
+            case DELTA_REQUEST -> deltaRequest();
+            case DELTA_LANE_REQUEST -> new LaneRequest(deltaRequest());
+            case DELTA_BLOCKS ->
+                new DeltaBlocks(
+                        body.number(),
+                        body.index("first block"),
+                        body.index("size"),
+                        DeltaBlocks.Method.ofCode(body.u8("method")),
+                        body.number(),
+                        body.rest());
             case SUGGEST -> suggest();
             case GRANT -> new PresentGrant(body.content(), body.text("grant", Grant.MAX_TEXT_BYTES));
             case ACCEPT_COMPRESSION -> new AcceptCompression(body.u8("codecs"));
@@ -140,6 +151,21 @@ final class FrameReader {
         Check.range("kind", kind, 0, PrivateText.Kind.values().length - 1);
         return new PrivateText(
                 PrivateText.Kind.values()[kind], body.number(), body.text("text", PrivateText.MAX_TEXT_BYTES));
+    }
+
+    private Request deltaRequest() {
+        Request plain = request();
+        ContentId base = body.content();
+        int marginBlocks = body.u8("margin");
+        int count = body.u16("count");
+        body.require("matches", count * DeltaBase.Match.BYTES);
+        List<DeltaBase.Match> matches = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            matches.add(new DeltaBase.Match(
+                    body.index("match offset"), body.index("match length"), body.u64("base offset")));
+        }
+        return new Request(
+                plain.request(), plain.content(), plain.run(), Optional.of(new DeltaBase(base, marginBlocks, matches)));
     }
 
     private Request request() {

@@ -26,7 +26,10 @@ enum FrameType {
     SUGGEST(0x80, 1 + FrameType.CONTENT + 2, 1 + FrameType.CONTENT + 2 + 4 * Suggest.MAX_CHUNKS),
     ACCEPT_COMPRESSION(0x81, 1 + 1),
     COMPRESSED_BLOCKS(0x82, 1 + 12 + 1, 1 + 12 + Blocks.MAX_DATA_BYTES - 1),
-    GRANT(0x83, 1 + FrameType.CONTENT + 2, 1 + FrameType.CONTENT + 2 + Grant.MAX_TEXT_BYTES);
+    GRANT(0x83, 1 + FrameType.CONTENT + 2, 1 + FrameType.CONTENT + 2 + Grant.MAX_TEXT_BYTES),
+    DELTA_REQUEST(0x84, deltaRequestLength(1), deltaRequestLength(DeltaBase.MAX_MATCHES)),
+    DELTA_LANE_REQUEST(0x85, deltaRequestLength(1), deltaRequestLength(DeltaBase.MAX_MATCHES)),
+    DELTA_BLOCKS(0x86, 1 + 17 + 1, 1 + 17 + Blocks.MAX_DATA_BYTES - 1);
 
     /** Bytes of a content id. */
     static final int CONTENT = Digest.BYTES + 8 + 1 + 8;
@@ -52,6 +55,10 @@ enum FrameType {
         this.code = code;
         this.minLength = minLength;
         this.maxLength = maxLength;
+    }
+
+    static int deltaRequestLength(int matches) {
+        return 1 + 4 + CONTENT + 12 + CONTENT + 1 + 2 + matches * DeltaBase.Match.BYTES;
     }
 
     byte code() {

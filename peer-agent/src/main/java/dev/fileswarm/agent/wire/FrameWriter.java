@@ -38,11 +38,11 @@ final class FrameWriter {
                 out.put(hashes.hashes());
             }
             case Request request -> {
-                type(FrameType.REQUEST);
+                type(request.base().isPresent() ? FrameType.DELTA_REQUEST : FrameType.REQUEST);
                 request(request);
             }
             case LaneRequest(Request request) -> {
-                type(FrameType.LANE_REQUEST);
+                type(request.base().isPresent() ? FrameType.DELTA_LANE_REQUEST : FrameType.LANE_REQUEST);
                 request(request);
             }
             case LaneOffer offer -> {
@@ -54,6 +54,11 @@ final class FrameWriter {
             case CompressedBlocks blocks -> {
                 type(FrameType.COMPRESSED_BLOCKS).out.putInt(blocks.request()).putInt(blocks.firstBlock());
                 out.putInt(blocks.sizeBytes()).put(blocks.data().duplicate());
+            }
+            case DeltaBlocks blocks -> {
+                type(FrameType.DELTA_BLOCKS).out.putInt(blocks.request()).putInt(blocks.firstBlock());
+                out.putInt(blocks.sizeBytes()).put((byte) blocks.method().code);
+                out.putInt(blocks.baseChecksum()).put(blocks.data().duplicate());
             }
             case AcceptCompression accept ->
                 type(FrameType.ACCEPT_COMPRESSION).out.put((byte) accept.codecs());
@@ -118,6 +123,15 @@ final class FrameWriter {
         out.putInt(request.run().chunk().value())
                 .putInt(request.run().firstBlock())
                 .putInt(request.run().blockCount());
+        request.base().ifPresent(this::base);
+    }
+
+    private void base(DeltaBase base) {
+        content(base.content());
+        out.put((byte) base.marginBlocks()).putShort((short) base.matches().size());
+        for (DeltaBase.Match match : base.matches()) {
+            out.putInt(match.offset()).putInt(match.lengthBytes()).putLong(match.baseOffset());
+        }
     }
 
     private FrameWriter type(FrameType type) {

@@ -2,13 +2,15 @@ package dev.fileswarm.agent.wire;
 
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ContentId;
+import java.util.Optional;
 
 /**
  * Asks for blocks of one chunk.
  *
  * @param request a number that the asker does not use for another open request
+ * @param base present only for a peer that has announced {@link AcceptCompression#DELTAS}
  */
-public record Request(int request, ContentId content, BlockRun run) implements Frame {
+public record Request(int request, ContentId content, BlockRun run, Optional<DeltaBase> base) implements Frame {
     public static final int MAX_BLOCKS = 64;
 
     /** Requests that one side may have open on a link, those for hashes included. */
@@ -16,5 +18,9 @@ public record Request(int request, ContentId content, BlockRun run) implements F
 
     public Request {
         Check.range("blocks", run.blockCount(), 1, MAX_BLOCKS);
+    }
+
+    public Request(int request, ContentId content, BlockRun run) {
+        this(request, content, run, Optional.empty());
     }
 }

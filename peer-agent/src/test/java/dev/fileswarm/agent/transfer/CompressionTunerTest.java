@@ -10,6 +10,7 @@ class CompressionTunerTest {
     private static final double COMPRESS_BYTES_PER_SECOND = 400e6;
 
     private final CompressionTuner tuner = new CompressionTuner(0);
+    private int shrinkFactor = 3;
     private long nowNanos;
     private long busyNanos;
 
@@ -20,7 +21,7 @@ class CompressionTunerTest {
         while (nowNanos - startNanos < 30_000_000_000L) {
             tuner.sending(FRAME_BYTES, busyNanos, nowNanos);
             long workNanos = tuner.compresses() ? (long) (FRAME_BYTES * 1e9 / COMPRESS_BYTES_PER_SECOND) : 0;
-            long wireNanos = (long) (FRAME_BYTES * 1e9 / linkBytesPerSecond / (tuner.compresses() ? 3 : 1));
+            long wireNanos = (long) (FRAME_BYTES * 1e9 / linkBytesPerSecond / (tuner.compresses() ? shrinkFactor : 1));
             long frameNanos = Math.max(workNanos, wireNanos);
             busyNanos += workNanos;
             nowNanos += frameNanos;
@@ -36,7 +37,14 @@ class CompressionTunerTest {
 
     @Test
     void a_gigabit_link_compresses_between_trials() {
-        assertThat(compressedShare(118e6)).isBetween(0.9, 0.99);
+        assertThat(compressedShare(118e6)).isBetween(0.9, 0.999);
+    }
+
+    @Test
+    void a_trial_that_is_far_slower_than_deltas_ends_early() {
+        shrinkFactor = 40;
+
+        assertThat(compressedShare(12e6)).isBetween(0.99, 0.999);
     }
 
     @Test

@@ -3,11 +3,13 @@ package dev.fileswarm.agent.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.delta.LocalBase;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.transport.PeerIdentity;
 import dev.fileswarm.agent.transport.tcp.RawTls;
+import dev.fileswarm.agent.wire.AcceptCompression;
 import dev.fileswarm.agent.wire.CompressedBlocks;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.Hello;
@@ -26,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -150,6 +153,25 @@ class HostilePeerTest {
         try (RawTls raw = opened().send(new CompressedBlocks(1, 0, 100, ByteBuffer.allocate(10)))) {
             assertThat(raw.farewell())
                     .isEqualTo("PROTOCOL_ERROR: frame: type: expected BLOCKS, came COMPRESSED_BLOCKS");
+        }
+    }
+
+    @Test
+    void aPeerGetsDeltaRequestsOnlyOnceItHasAnnouncedDeltas() throws Exception {
+        RecordingFollower follower = new RecordingFollower();
+        follower.base = Optional.of(LocalBase.atSameOffsets(source.asBase(), source.content()));
+        try (RawTls raw = opened()) {
+            assertThat(untilPong(raw.send(new Ping(2)), 2)).isTrue();
+            RemotePeer link = bob.pool.connect(new PeerName("mallory"), mallory.key(), List.of());
+            link.follow(source.content(), follower, TransportChoice.TCP);
+            for (int codecs : List.of(AcceptCompression.ZSTD, AcceptCompression.DELTAS)) {
+                assertThat(untilPong(raw.send(new AcceptCompression(codecs)).send(new Ping(3)), 3))
+                        .isTrue();
+
+                link.request(source.content(), request(1).run());
+
+                assertThat(((Request) raw.next()).base().isPresent()).isEqualTo(codecs == AcceptCompression.DELTAS);
+            }
         }
     }
 

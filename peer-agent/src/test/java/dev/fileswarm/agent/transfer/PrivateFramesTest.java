@@ -2,6 +2,7 @@ package dev.fileswarm.agent.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.delta.LocalBase;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
@@ -175,6 +176,26 @@ class PrivateFramesTest {
 
         assertThat(askForEverything(secret.content(), follow(secret.content(), SCOPE, TransportChoice.TCP)))
                 .isEqualTo(UNKNOWN);
+    }
+
+    @Test
+    void aPrivateBaseServesOnlyDeltasOfItsOwnArtifact() throws Exception {
+        become(Asker.READER);
+        askerGrants.put(OTHER, cluster.grant(OTHER, asker.identity.key(), EPOCH, tomorrow));
+        assertThat(follow(secret.content(), SCOPE, TransportChoice.TCP).next()).isEqualTo(SERVED.getFirst());
+        for (Scope scope : List.of(Scope.PUBLIC, OTHER, SCOPE)) {
+            MemorySource next = new MemorySource(scope.id().hashCode(), secret.bytes.length);
+            System.arraycopy(secret.bytes, 0, next.bytes, 0, secret.bytes.length);
+            holder.otherScopes.put(next.content(), scope);
+            holder.share(next);
+            RecordingFollower follower = new RecordingFollower();
+            follower.scope = scope;
+            follower.base = Optional.of(LocalBase.atSameOffsets(secret.asBase(), next.content()));
+            link.follow(next.content(), follower);
+
+            assertThat(askForEverything(next.content(), follower)).isEqualTo(SERVED);
+            assertThat(follower.savedBytes.get() > 0).as("%s", scope).isEqualTo(scope.equals(SCOPE));
+        }
     }
 
     /** A new frame that names a content needs a case above. Requests for a lane wrap a {@link Request}. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.transfer;
 
+import dev.fileswarm.agent.delta.LocalBase;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
@@ -10,12 +11,14 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Keeps what it hears: blocks by request, everything as lines of text in a queue. */
 final class RecordingFollower implements Follower {
@@ -26,6 +29,18 @@ final class RecordingFollower implements Follower {
     final Map<Integer, ByteArrayOutputStream> data = new ConcurrentHashMap<>();
 
     volatile Scope scope = Scope.PUBLIC;
+    volatile Optional<LocalBase> base = Optional.empty();
+    final AtomicLong savedBytes = new AtomicLong();
+
+    @Override
+    public Optional<LocalBase> base() {
+        return base;
+    }
+
+    @Override
+    public void compressed(int saved) {
+        savedBytes.addAndGet(saved);
+    }
 
     @Override
     public Scope scope() {

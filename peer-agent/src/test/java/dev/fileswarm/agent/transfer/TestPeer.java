@@ -32,6 +32,7 @@ final class TestPeer implements AutoCloseable {
     final RecordingPoolListener events = new RecordingPoolListener();
 
     volatile Scope scope = Scope.PUBLIC;
+    final Map<ContentId, Scope> otherScopes = new ConcurrentHashMap<>();
     final PeerPool pool;
     final DatagramTransport lanes;
     final Traffic traffic = new Traffic(Clock.system());
@@ -108,7 +109,8 @@ final class TestPeer implements AutoCloseable {
         this.pool = new PeerPool(
                 membership,
                 blocked::contains,
-                (content, reader) -> scope.supplies(reader) ? sources.get(content) : null,
+                (content, reader) ->
+                        otherScopes.getOrDefault(content, scope).supplies(reader) ? sources.get(content) : null,
                 transport,
                 network.apply(lanes),
                 events,

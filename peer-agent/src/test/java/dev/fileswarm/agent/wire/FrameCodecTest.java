@@ -58,7 +58,9 @@ class FrameCodecTest {
             ByteBuffer in = ByteBuffer.wrap(vector.bytes().clone(), 0, cut);
             in.putInt(0, cut - FrameCodec.LENGTH_BYTES);
             String name = decodedOrWireError(in);
-            if (!(vector.frame() instanceof Blocks || vector.frame() instanceof CompressedBlocks))
+            if (!(vector.frame() instanceof Blocks
+                    || vector.frame() instanceof CompressedBlocks
+                    || vector.frame() instanceof DeltaBlocks))
                 assertThat(name).as("cut at %d", cut).isEqualTo("error");
         }
     }

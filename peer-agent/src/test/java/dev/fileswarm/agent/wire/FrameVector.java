@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Frames of every kind with their bytes. The bytes were made from docs/internals/wire-protocol.md by another program, not by the codec.
@@ -29,6 +30,18 @@ record FrameVector(String name, Frame frame, byte[] bytes) {
     static final ContentId TEN_BYTE_CHUNKS = new ContentId(ROOT, ChunkLayout.ofChunkSize(90, 10));
 
     static final ContentId THREE_CHUNKS = new ContentId(ROOT, ChunkLayout.ofChunkCount(100, 3));
+
+    private static final Request WITH_BASE = new Request(
+            9,
+            STANDARD,
+            new BlockRun(new ChunkIndex(2), 0, 16),
+            Optional.of(new DeltaBase(STANDARD, 2, List.of(new DeltaBase.Match(5, 256, 4_096)))));
+
+    private static final String WITH_BASE_HEX = "00000009"
+            + "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f00000000000f4240000000000000000000"
+            + "000000020000000000000010"
+            + "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f00000000000f4240000000000000000000"
+            + "02000100000005000001000000000000001000";
 
     static final List<FrameVector> ALL = List.of(
             vector(
@@ -120,6 +133,13 @@ record FrameVector(String name, Frame frame, byte[] bytes) {
                     "COMPRESSED_BLOCKS",
                     new CompressedBlocks(9, 15, 16_384, ByteBuffer.wrap(filled(0xAB, 3))),
                     "0000001082000000090000000f00004000ababab"),
+            vector("DELTA_REQUEST", WITH_BASE, "0000008684" + WITH_BASE_HEX),
+            vector("DELTA_LANE_REQUEST", new LaneRequest(WITH_BASE), "0000008685" + WITH_BASE_HEX),
+            vector(
+                    "DELTA_BLOCKS",
+                    new DeltaBlocks(
+                            9, 15, 16_384, DeltaBlocks.Method.DICTIONARY, 0xCAFEF00D, ByteBuffer.wrap(filled(0xAB, 3))),
+                    "0000001586000000090000000f0000400001cafef00dababab"),
             vector("CANCEL", new Cancel(9), "000000050900000009"),
             vector("BUSY", new Busy(9, 1500), "000000090a00000009000005dc"),
             vector(

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.download.engine;
 
+import dev.fileswarm.agent.delta.LocalBase;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param transport over what blocks come
  * @param limit on what the agent receives in all
  * @param seed decides what is left to chance
+ * @param base against which peers may send deltas
  */
 public record DownloadPlan(
         ContentId content,
@@ -27,7 +29,8 @@ public record DownloadPlan(
         Optional<Duration> patience,
         TransportChoice transport,
         DownLimit limit,
-        long seed) {
+        long seed,
+        Optional<LocalBase> base) {
     public DownloadPlan {
         if (wanted.chunkCount() != content.layout().chunkCount()) {
             throw new IllegalArgumentException("the wanted chunks are of a content of " + wanted.chunkCount()
@@ -39,30 +42,44 @@ public record DownloadPlan(
     public static DownloadPlan whole(ContentId content, long seed) {
         ChunkSet all = ChunkSet.all(content.layout().chunkCount());
         return new DownloadPlan(
-                content, all, Optional.empty(), false, Optional.empty(), TransportChoice.AUTO, DownLimit.NONE, seed);
+                content,
+                all,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                TransportChoice.AUTO,
+                DownLimit.NONE,
+                seed,
+                Optional.empty());
     }
 
     public DownloadPlan chunks(ChunkSet chosen) {
-        return new DownloadPlan(content, chosen, onlyFrom, isInOrder, patience, transport, limit, seed);
+        return new DownloadPlan(content, chosen, onlyFrom, isInOrder, patience, transport, limit, seed, base);
     }
 
     public DownloadPlan onlyFrom(PeerName peer) {
-        return new DownloadPlan(content, wanted, Optional.of(peer), isInOrder, patience, transport, limit, seed);
+        return new DownloadPlan(content, wanted, Optional.of(peer), isInOrder, patience, transport, limit, seed, base);
     }
 
     public DownloadPlan inOrder() {
-        return new DownloadPlan(content, wanted, onlyFrom, true, patience, transport, limit, seed);
+        return new DownloadPlan(content, wanted, onlyFrom, true, patience, transport, limit, seed, base);
     }
 
     public DownloadPlan patience(Duration longest) {
-        return new DownloadPlan(content, wanted, onlyFrom, isInOrder, Optional.of(longest), transport, limit, seed);
+        return new DownloadPlan(
+                content, wanted, onlyFrom, isInOrder, Optional.of(longest), transport, limit, seed, base);
     }
 
     public DownloadPlan over(TransportChoice chosen) {
-        return new DownloadPlan(content, wanted, onlyFrom, isInOrder, patience, chosen, limit, seed);
+        return new DownloadPlan(content, wanted, onlyFrom, isInOrder, patience, chosen, limit, seed, base);
     }
 
     public DownloadPlan within(DownLimit shared) {
-        return new DownloadPlan(content, wanted, onlyFrom, isInOrder, patience, transport, shared, seed);
+        return new DownloadPlan(content, wanted, onlyFrom, isInOrder, patience, transport, shared, seed, base);
+    }
+
+    public DownloadPlan against(LocalBase local) {
+        return new DownloadPlan(
+                content, wanted, onlyFrom, isInOrder, patience, transport, limit, seed, Optional.of(local));
     }
 }

@@ -20,6 +20,18 @@ public record DownloadSummary(
         List<PeerProgress> peers,
         Carried carried,
         long wireBytes) {
+    /** Adds the totals of an earlier run for the same content. */
+    public DownloadSummary after(DownloadSummary earlier) {
+        return new DownloadSummary(
+                end,
+                receivedBytes + earlier.receivedBytes,
+                duplicateBytes + earlier.duplicateBytes,
+                duration.plus(earlier.duration),
+                peers.isEmpty() ? earlier.peers : peers,
+                carried.plus(earlier.carried),
+                wireBytes + earlier.wireBytes);
+    }
+
     DownloadSummary over(Carried transports, long savedBytes) {
         return new DownloadSummary(
                 end,

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.download.engine;
 
+import dev.fileswarm.agent.delta.LocalBase;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
@@ -18,6 +19,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
@@ -48,6 +50,7 @@ final class PeerLink implements Follower {
     private final RemotePeer remote;
     private final ContentId content;
     private final Scope scope;
+    private final Optional<LocalBase> base;
     private final Inbox inbox;
     private volatile Carried carriedAtEnd;
     private final Map<Integer, Long> askByRequest = new HashMap<>();
@@ -55,11 +58,12 @@ final class PeerLink implements Follower {
     private final WriteBehind behind;
     private final LinkMeter meter; // the owner thread's
 
-    PeerLink(PeerName name, RemotePeer remote, ContentId content, Scope scope, Inbox inbox, Clock clock) {
+    PeerLink(PeerName name, RemotePeer remote, DownloadPlan plan, Scope scope, Inbox inbox, Clock clock) {
         this.name = name;
         this.remote = remote;
         this.scope = scope;
-        this.content = content;
+        this.content = plan.content();
+        this.base = plan.base();
         this.inbox = inbox;
         this.behind = new WriteBehind("fileswarm-blocks-" + name, clock);
         this.meter = new LinkMeter(remote.datagrams(), clock.nanos());
@@ -68,6 +72,11 @@ final class PeerLink implements Follower {
     @Override
     public Scope scope() {
         return scope;
+    }
+
+    @Override
+    public Optional<LocalBase> base() {
+        return base;
     }
 
     PeerName name() {

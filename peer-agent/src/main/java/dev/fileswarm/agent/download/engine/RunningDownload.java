@@ -391,7 +391,7 @@ public final class RunningDownload {
         tell(new DownloadEvent.Linked(name));
         if (isFollowed || !download.isLinked(name)) return;
         if (known != null) unfollow(known, Follow.Wish.DONE); // it gave way to this one, or was about to be dropped
-        PeerLink link = new PeerLink(name, remote, plan.content(), part.scope(), inbox, clock);
+        PeerLink link = new PeerLink(name, remote, plan, part.scope(), inbox, clock);
         links.put(name, link);
         remote.follow(plan.content(), link, plan.transport());
     }

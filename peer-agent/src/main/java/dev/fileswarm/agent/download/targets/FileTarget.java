@@ -4,6 +4,7 @@ import dev.fileswarm.agent.download.engine.DownloadEnd;
 import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.DownloadSummary;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
+import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -14,6 +15,7 @@ import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.Permissions;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.store.Umask;
+import dev.fileswarm.agent.tree.reuse.Aligner;
 import dev.fileswarm.agent.tree.share.HeldTrees;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -89,10 +91,14 @@ final class FileTarget implements JobTarget {
             job.opened(foundBytes);
             setPermissions(part);
             DownloadPlan plan = Plans.of(request, part);
+            HashProgress hashing = new HashingEvents(request.fileName(), job.cancellable(listener));
+            Optional<Aligner> aligner = Optional.empty();
             for (SimilarFile similar : SimilarFile.of(request)) {
                 transfers.fetchManifest(request, part, job, listener);
                 part.requireRoom(plan.wanted());
-                similar.copyTo(part, plan.wanted(), new HashingEvents(request.fileName(), job.cancellable(listener)));
+                similar.copyTo(part, plan.wanted(), hashing);
+                if (aligner.isEmpty() && !part.isComplete())
+                    aligner = similar.alignWith(request, unfinished.sharedFiles(), hashing);
                 transfers.library().announce(request.contentId());
             }
             boolean force = request.destination().force();
@@ -100,7 +106,7 @@ final class FileTarget implements JobTarget {
             DownloadTarget end = force && request.options().pauseAtPercent() != null
                     ? new DownloadTarget.InPlace()
                     : new DownloadTarget.ToFile(force);
-            DownloadSummary summary = transfers.run(plan, part, end, job, listener);
+            DownloadSummary summary = new DeltaTransfer(transfers, part, job, listener).run(plan, aligner, end);
             FetchReport report = FetchReports.of(part, summary, foundBytes);
             boolean isFinished = summary.end() instanceof DownloadEnd.Finished;
             if (isFinished) unfinished.finished(part, request.fileName());

@@ -1,22 +1,30 @@
 package dev.fileswarm.agent.download.targets;
 
+import dev.fileswarm.agent.delta.BaseContent;
 import dev.fileswarm.agent.hash.ChunkHasher;
+import dev.fileswarm.agent.hash.ContentHasher;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
+import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
+import dev.fileswarm.agent.serve.SharedFiles;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.store.PartFile;
+import dev.fileswarm.agent.store.SharedEntry;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.tree.reuse.Aligner;
+import dev.fileswarm.agent.tree.reuse.LocalFile;
 import dev.fileswarm.agent.tree.reuse.LocalFill;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -64,6 +72,27 @@ final class SimilarFile {
             throw e;
         } catch (IOException e) {
             log.info("{} is not reused: {}", path, e.toString());
+        }
+    }
+
+    /** Makes this file the base of deltas. If the agent does not know its id, it is hashed only where {@code --reuse} names it. */
+    Optional<Aligner> alignWith(FetchRequest request, SharedFiles shared, HashProgress listener)
+            throws InterruptedException {
+        try {
+            Path file = path.toRealPath();
+            Optional<ContentId> known = shared.shared(file).map(SharedEntry::content);
+            if (known.isEmpty() && request.options().reusePaths().isEmpty()) return Optional.empty();
+            ContentId id = known.isPresent()
+                    ? known.get()
+                    : ContentHasher.hash(file, ChunkLayout::standard, listener).content();
+            BaseContent base = new BaseContent(
+                    id,
+                    ChunkSet.all(id.layout().chunkCount()),
+                    (run, into) -> new LocalFile(file).read(into, id.layout().offsetOf(run)));
+            return Optional.of(Aligner.ofFiles(request.fileName(), request.contentId(), base));
+        } catch (IOException e) {
+            log.info("{} is no base for deltas: {}", path, e.toString());
+            return Optional.empty();
         }
     }
 

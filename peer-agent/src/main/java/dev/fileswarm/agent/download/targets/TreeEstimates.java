@@ -34,7 +34,7 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
             long sizeBytes = download.filter().bytesOf(index);
             if (update.isUpToDate()) return new FetchEstimate(target, sizeBytes, 0, 0, 0);
             ReuseMap local = update.findLocalData(isNeeded -> isNeeded
-                    ? indexes.fetchCutList(download, true, JobControl.NONE, listener, _ -> {})
+                    ? indexes.fetchCutList(download, Optional.empty(), true, JobControl.NONE, listener, _ -> {})
                             .map(MetadataSource::file)
                     : Optional.empty());
             long fetchBytes = local.missingBytes(update.needed().chunksOf(index));

@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.download.targets;
 
+import dev.fileswarm.agent.delta.BaseContent;
+import dev.fileswarm.agent.delta.LocalBase;
+import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.library.Hold;
@@ -60,18 +63,23 @@ public final class TreeIndexes {
     /** Opens the index, which is fetched unless it is cached. */
     IndexCache.Lease open(TreeDownload download, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return open(download, JobControl.NONE, listener, _ -> {});
+        return open(download, Optional.empty(), JobControl.NONE, listener, _ -> {});
     }
 
-    /** The same for a job, which also counts the bytes that crossed the network. */
-    IndexCache.Lease open(TreeDownload download, JobControl job, AgentListener listener, LongConsumer wireBytes)
+    /** The same for a job, which may have an earlier index as a base, and counts the bytes that crossed the network. */
+    IndexCache.Lease open(
+            TreeDownload download,
+            Optional<BaseContent> base,
+            JobControl job,
+            AgentListener listener,
+            LongConsumer wireBytes)
             throws AgentException, IOException, InterruptedException {
         owners.remember(download);
         return cache.open(
                 download.tree(),
                 download.body(),
                 file -> wireBytes.accept(
-                        transfer(download, download.id().index(), download.options(), file, job, listener)));
+                        transfer(download, download.id().index(), base, download.options(), file, job, listener)));
     }
 
     /** Where the cut list of a version is once it has been fetched; null if the version names no plausible one. */
@@ -89,7 +97,12 @@ public final class TreeIndexes {
      * @param isNeeded whether the list would save fetching data now
      */
     Optional<MetadataSource> fetchCutList(
-            TreeDownload download, boolean isNeeded, JobControl job, AgentListener listener, LongConsumer wireBytes)
+            TreeDownload download,
+            Optional<BaseContent> base,
+            boolean isNeeded,
+            JobControl job,
+            AgentListener listener,
+            LongConsumer wireBytes)
             throws IOException, InterruptedException {
         ContentId content = download.cutList().orElse(null);
         if (content == null) return Optional.empty();
@@ -99,7 +112,7 @@ public final class TreeIndexes {
                 download.options().from(), timeoutSeconds, download.options().transport());
         try {
             if (!IndexCache.isIntact(file, content))
-                wireBytes.accept(transfer(download, content, options, file, job, listener));
+                wireBytes.accept(transfer(download, content, base, options, file, job, listener));
             return Optional.of(new MetadataSource(content, file));
         } catch (AgentException | StoreException e) {
             log.info("The cut list of {} was not fetched: {}", download.tree().reference(), e.getMessage());
@@ -114,6 +127,7 @@ public final class TreeIndexes {
     private long transfer(
             TreeDownload download,
             ContentId content,
+            Optional<BaseContent> base,
             FetchOptions options,
             Path file,
             JobControl job,
@@ -132,8 +146,10 @@ public final class TreeIndexes {
                             HashProgress.NONE,
                             Umask.NONE);
                     Library.Registration _ = transfers.library().serve(Hold.of(part))) {
+                DownloadPlan plan = Plans.of(options, content);
+                if (base.isPresent()) plan = plan.against(LocalBase.atSameOffsets(base.get(), content));
                 return transfers
-                        .run(Plans.of(options, content), part, new DownloadTarget.ToFile(true), control, progress)
+                        .run(plan, part, new DownloadTarget.ToFile(true), control, progress)
                         .wireBytes();
             }
         }

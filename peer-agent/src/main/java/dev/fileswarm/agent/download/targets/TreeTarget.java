@@ -21,11 +21,13 @@ import dev.fileswarm.agent.store.SafeFileName;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tree.InvalidIndexException;
 import dev.fileswarm.agent.tree.TreeIndex;
+import dev.fileswarm.agent.tree.reuse.Aligner;
 import dev.fileswarm.agent.tree.reuse.LocalFill;
 import dev.fileswarm.agent.tree.reuse.ReuseMap;
 import dev.fileswarm.agent.tree.scan.ScanException;
 import dev.fileswarm.agent.tree.share.HeldTrees;
 import dev.fileswarm.agent.tree.share.IndexCache;
+import dev.fileswarm.agent.tree.share.LeasedCopy;
 import dev.fileswarm.agent.tree.share.MetadataSource;
 import dev.fileswarm.agent.tree.share.TreeSeeder;
 import dev.fileswarm.agent.tree.staging.StagedTree;
@@ -79,7 +81,9 @@ final class TreeTarget implements JobTarget {
         TreeDownload download = TreeDownload.of(request);
         requireAvailable();
         heldTrees.requireNoPrivateBase(request);
-        try (IndexCache.Lease lease = indexes.open(download, job, listener, metadataWireBytes::addAndGet);
+        Optional<LeasedCopy> base = heldTrees.deltaBaseFor(request);
+        try (IndexCache.Lease lease = indexes.open(
+                        download, base.map(LeasedCopy::indexAsBase), job, listener, metadataWireBytes::addAndGet);
                 ContentQueue.Turn _ = transfers.reserve(request, job, listener);
                 TreeUpdate update =
                         new TreeUpdate(request, download, lease.index(), heldTrees, hashing(job, listener))) {
@@ -95,7 +99,7 @@ final class TreeTarget implements JobTarget {
                     update.needed());
             JobResult result = update.isUpToDate()
                     ? adopt(download, arrival, job, listener)
-                    : transfer(download, arrival, update, job, listener);
+                    : transfer(download, arrival, update, base, job, listener);
             if (result.isFinished()) update.edited().ifPresent(edited -> listener.on(keptEdits(edited)));
             return result;
         } catch (InvalidIndexException e) {
@@ -108,6 +112,8 @@ final class TreeTarget implements JobTarget {
             throw TreeProblems.of(e);
         } catch (FileSystemException e) {
             throw StoreException.of(e, "write", request.target());
+        } finally {
+            base.ifPresent(LeasedCopy::close);
         }
     }
 
@@ -144,6 +150,7 @@ final class TreeTarget implements JobTarget {
             TreeDownload download,
             TreeSeeder.Arrival arrival,
             TreeUpdate update,
+            Optional<LeasedCopy> base,
             JobControl job,
             AgentListener listener)
             throws AgentException, IOException, InterruptedException {
@@ -161,8 +168,13 @@ final class TreeTarget implements JobTarget {
                     .library()
                     .serve(new MetadataSource(download.id().index(), arrival.indexFile()).hold(part.scope())));
             ReuseMap local = update.findLocalData(isNeeded -> {
-                Optional<MetadataSource> cutList =
-                        indexes.fetchCutList(download, isNeeded, job, listener, metadataWireBytes::addAndGet);
+                Optional<MetadataSource> cutList = indexes.fetchCutList(
+                        download,
+                        base.flatMap(LeasedCopy::cutListAsBase),
+                        isNeeded,
+                        job,
+                        listener,
+                        metadataWireBytes::addAndGet);
                 cutList.map(source -> source.hold(part.scope()))
                         .map(transfers.library()::serve)
                         .ifPresent(served::add);
@@ -173,12 +185,10 @@ final class TreeTarget implements JobTarget {
                 LocalFill.run(local, part, needed, hashing(job, listener));
                 transfers.library().announce(request.contentId());
             }
-            DownloadSummary summary = transfers.run(
-                    Plans.of(request.options(), part, needed),
-                    part,
-                    new DownloadTarget.InPlace(),
-                    job,
-                    files.addTo(listener, part));
+            Optional<Aligner> aligner =
+                    base.map(held -> Aligner.ofTrees(arrival.index(), local, held, held.bodyAsBase()));
+            DownloadSummary summary = new DeltaTransfer(transfers, part, job, files.addTo(listener, part))
+                    .run(Plans.of(request.options(), part, needed), aligner, new DownloadTarget.InPlace());
             FetchReport report = FetchReports.of(part, summary, foundBytes);
             if (request.options().pauseAtPercent() != null
                     && (!part.isComplete() || request.destination().force())) return new JobResult(report, false);

@@ -61,6 +61,10 @@ public final class UnfinishedFiles implements AutoCloseable {
         this.sharedFiles = sharedFiles;
     }
 
+    SharedFiles sharedFiles() {
+        return sharedFiles;
+    }
+
     /** Whether an earlier run left anything, be it such that it cannot be opened. */
     public static boolean isLeft(FetchRequest request) {
         try {

@@ -4,13 +4,16 @@ import dev.fileswarm.agent.hash.BlockReader;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.hash.ParallelTasks;
 import dev.fileswarm.agent.hash.ProgressCounter;
+import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
@@ -94,6 +97,24 @@ final class ChangedFiles {
 
     boolean isAnyFound() {
         return locations.foundCount() > 0;
+    }
+
+    /** How much further on the pieces of a file lie in a former file, by the offset at which that distance changes. */
+    Map<Long, Long> shiftsOf(TreeEntry.File file, Path former) {
+        Map<Long, Long> shifts = new HashMap<>();
+        BlockReader source = new LocalFile(former);
+        long shift = 0;
+        int first = Arrays.binarySearch(starts, file.bodyOffset());
+        for (int at = first; at >= 0 && at < starts.length && starts[at] < file.bodyEnd(); at++) {
+            long offset = starts[at] - file.bodyOffset();
+            Optional<Locations.Location> found = locations
+                    .find(fingerprints[at])
+                    .filter(location -> location.source().equals(source));
+            if (found.isEmpty() || found.get().offset() - offset == shift) continue;
+            shift = found.get().offset() - offset;
+            shifts.put(offset, shift);
+        }
+        return shifts;
     }
 
     /** Adds the found parts of a range of one file. */

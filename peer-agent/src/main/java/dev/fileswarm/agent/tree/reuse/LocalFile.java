@@ -9,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Reads a file, which is open only during each call. */
-record LocalFile(Path path) implements BlockReader {
+public record LocalFile(Path path) implements BlockReader {
     @Override
     public void read(ByteBuffer into, long offset) throws IOException {
         if (!Files.isRegularFile(path)) throw new NoSuchFileException(path.toString()); // opening a pipe would block

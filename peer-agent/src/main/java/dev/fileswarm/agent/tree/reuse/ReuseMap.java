@@ -47,6 +47,10 @@ public final class ReuseMap {
         return index.body().layout();
     }
 
+    ChangedFiles changedFiles() {
+        return changedFiles;
+    }
+
     KeptFiles kept() {
         return kept;
     }

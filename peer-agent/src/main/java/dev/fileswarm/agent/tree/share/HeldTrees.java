@@ -6,13 +6,16 @@ import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.TreeRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
@@ -58,6 +61,27 @@ public final class HeldTrees {
                 .limit(MAX_SEARCHED)
                 .flatMap(tree -> lease(tree).stream())
                 .toList();
+    }
+
+    /**
+     * The copy against which a download requests deltas: one that {@code --reuse} names, or else the nearest version of the
+     * artifact, which other machines are the most likely to hold too.
+     */
+    public Optional<LeasedCopy> deltaBaseFor(FetchRequest.Tree request) throws IOException {
+        TreeRequest wanted = request.tree();
+        Set<Path> named = new HashSet<>();
+        for (Path path : request.options().reusePaths()) {
+            if (Files.exists(path)) named.add(path.toRealPath());
+        }
+        return library.sources(Hold.Reason.TREE, SharedTree.class).stream()
+                .filter(tree ->
+                        named.contains(tree.root()) || tree.copy().artifact().equals(wanted.artifact()))
+                .filter(tree -> tree.copy().scope().supplies(wanted.scope())
+                        && !tree.copy().tree().equals(wanted.id()))
+                .filter(tree -> !tree.held().isEmpty() && Files.exists(tree.root()))
+                .min(Comparator.comparing((SharedTree tree) -> !named.contains(tree.root()))
+                        .thenComparingLong(tree -> Math.abs(tree.copy().version() - wanted.version())))
+                .flatMap(HeldTrees::lease);
     }
 
     /** Fails if a download would build on the files of another, private artifact, because its result is served to other readers. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tree.share;
 
+import dev.fileswarm.agent.delta.BaseContent;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeId;
@@ -12,18 +13,32 @@ import java.util.Optional;
 
 /** A served copy of a tree, kept open while a download draws on it. Thread-safe. */
 public final class LeasedCopy implements HeldTree {
+    private final SharedTree tree;
     private final TreeCopy record;
     private final CopyFolder folder;
     private final CopyHandle.Lease lease;
 
-    LeasedCopy(TreeCopy record, CopyFolder folder, CopyHandle.Lease lease) {
-        this.folder = folder;
-        this.record = record;
+    LeasedCopy(SharedTree tree, CopyHandle.Lease lease) {
+        this.tree = tree;
+        this.folder = tree.folder();
+        this.record = tree.copy();
         this.lease = lease;
     }
 
     public TreeCopy record() {
         return record;
+    }
+
+    public BaseContent bodyAsBase() {
+        return tree.asBase();
+    }
+
+    public BaseContent indexAsBase() {
+        return tree.metadata().getFirst().asBase();
+    }
+
+    public Optional<BaseContent> cutListAsBase() {
+        return tree.metadata().stream().skip(1).findFirst().map(MetadataSource::asBase);
     }
 
     /** Describes this copy for an update to a tree. An unfinished update to another tree makes the record inaccurate. */

@@ -117,7 +117,7 @@ final class SharedTree implements ContentSource {
     }
 
     LeasedCopy lease() throws IOException {
-        return new LeasedCopy(copy, folder, handle.lease());
+        return new LeasedCopy(this, handle.lease());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.serve.OwnFiles;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -94,6 +95,9 @@ public final class TreePublisher {
             Map<String, String> attributes = new HashMap<>(request.attributes());
             salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));
             if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
+            Optional<String> advice = request.snapshot() || previous == null || cuts == null
+                    ? Optional.empty()
+                    : SnapshotAdvice.of(previous, folder.metadata());
             folder.sync(); // now, because subscribers look for a source as soon as the tag moves
             PublishedVersion published = artifacts.publish(
                     target,
@@ -107,6 +111,7 @@ public final class TreePublisher {
             if (isMoved) moveToSnapshot(source, folder);
             trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
             isAdded = true;
+            advice.map(AgentEvent.Note::new).ifPresent(listener::on);
             Path servedFrom = request.snapshot() ? folder.snapshot() : source;
             return new PushReport(
                     published.version(),

@@ -1,0 +1,50 @@
+package dev.fileswarm.agent.delta;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
+/**
+ * Sorts bytes by their position in a 32-bit word. The exponents of numbers of one, two or four bytes then lie together, apart
+ * from their noisy low bits. Bytes after the last whole word stay where they are.
+ */
+final class BytePlanes {
+    static final int COUNT = 4;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
+    private BytePlanes() {}
+
+    static byte[] split(byte[] words) {
+        byte[] planes = words.clone();
+        int count = words.length / COUNT;
+        for (int word = 0; word < count; word++) {
+            planes[word] = words[COUNT * word];
+            planes[count + word] = words[COUNT * word + 1];
+            planes[2 * count + word] = words[COUNT * word + 2];
+            planes[3 * count + word] = words[COUNT * word + 3];
+        }
+        return planes;
+    }
+
+    static byte[] join(byte[] planes) {
+        byte[] words = planes.clone();
+        int count = planes.length / COUNT;
+        for (int word = 0; word < count; word++) {
+            words[COUNT * word] = planes[word];
+            words[COUNT * word + 1] = planes[count + word];
+            words[COUNT * word + 2] = planes[2 * count + word];
+            words[COUNT * word + 3] = planes[3 * count + word];
+        }
+        return words;
+    }
+
+    static void xor(byte[] source, int sourceOffset, byte[] target, int targetOffset, int length) {
+        int at = 0;
+        for (; at <= length - Long.BYTES; at += Long.BYTES) {
+            long word = (long) LONGS.get(source, sourceOffset + at) ^ (long) LONGS.get(target, targetOffset + at);
+            LONGS.set(target, targetOffset + at, word);
+        }
+        for (; at < length; at++) target[targetOffset + at] ^= source[sourceOffset + at];
+    }
+}
