@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""weights: makes the test weights of benchmarks/deltas from a public model and its fine-tune.
+
+    benchmarks/weights.py [--base MODEL] [--tuned MODEL] [FOLDER]
+
+A MODEL is a local folder or a name on Hugging Face, with one model.safetensors. Each result is a folder with that file:
+
+  base, tuned            the two models, cast to bf16
+  synthetic-0, -1, -2    both models' tensors in one file. SYNTHETIC: each step moves 2 % of the values by one unit in
+                         the last place, and has a header of another length
+
+Needs numpy.
+"""
+
+import argparse
+import json
+import os
+import urllib.request
+from pathlib import Path
+from typing import Any
+
+import numpy as np  # type: ignore[import-not-found]
+
+FILE = "model.safetensors"
+CHANGED_SHARE = 0.02
+STEPS = 3
+
+# Arrays of bf16 values as 16-bit integers, by name.
+Tensors = dict[str, Any]
+
+
+def read(model: str) -> bytes:
+    if Path(model).is_dir():
+        return Path(model, FILE).read_bytes()
+    endpoint = os.environ.get("HF_ENDPOINT", "https://huggingface.co")
+    with urllib.request.urlopen(f"{endpoint}/{model}/resolve/main/{FILE}", timeout=60) as response:
+        return bytes(response.read())
+
+
+def load_as_bf16(model: str) -> Tensors:
+    """Rounds to the nearest even value, as PyTorch does. Leaves out tensors of integers."""
+    file = memoryview(read(model))
+    data_offset = 8 + int.from_bytes(file[:8], "little")
+    tensors = {}
+    for name, entry in json.loads(bytes(file[8:data_offset])).items():
+        dtype = {"F32": "<f4", "F16": "<f2", "BF16": "<u2"}.get(entry.get("dtype"))
+        if dtype is None:
+            continue
+        start, end = entry["data_offsets"]
+        values = np.frombuffer(file[data_offset + start : data_offset + end], dtype)
+        if entry["dtype"] != "BF16":
+            bits = values.astype("<f4").view("<u4")
+            values = (bits + 0x7FFF + ((bits >> 16) & 1)) >> 16
+        tensors[name] = values.astype("<u2").reshape(entry["shape"])
+    return tensors
+
+
+def save(tensors: Tensors, folder: Path, note: str) -> None:
+    header: dict[str, Any] = {"__metadata__": {"format": "pt", "note": note}}
+    offset = 0
+    for name, values in sorted(tensors.items()):
+        header[name] = {"dtype": "BF16", "shape": values.shape, "data_offsets": [offset, offset + values.nbytes]}
+        offset += values.nbytes
+    text = json.dumps(header, separators=(",", ":")).encode()
+    text += b" " * (-len(text) % 8)
+    folder.mkdir(parents=True, exist_ok=True)
+    with (folder / FILE).open("wb") as file:
+        file.write(len(text).to_bytes(8, "little") + text)
+        file.writelines(tensors[name].tobytes() for name in sorted(tensors))
+    print(f"{folder / FILE}: {offset / (1 << 20):.1f} MiB")
+
+
+def perturb(tensors: Tensors, seed: int) -> None:
+    draw = np.random.default_rng(seed)
+    for values in tensors.values():
+        chosen = draw.random(values.shape, dtype="f4") < CHANGED_SHARE
+        values[chosen] += draw.choice([-1, 1], chosen.sum()).astype("<u2")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("folder", nargs="?", type=Path, default=Path("/var/tmp/weights"), help="default: %(default)s")
+    parser.add_argument("--base", default="distilbert/distilbert-base-uncased")
+    parser.add_argument("--tuned", default="distilbert/distilbert-base-uncased-finetuned-sst-2-english")
+    options = parser.parse_args()
+    both: Tensors = {}
+    for role, model in (("base", options.base), ("tuned", options.tuned)):
+        try:
+            tensors = load_as_bf16(model)
+        except (OSError, ValueError) as error:
+            parser.error(f"cannot read {FILE} of {model}: {error}")
+        save(tensors, options.folder / role, role)
+        both |= {f"{role}.{name}": values for name, values in tensors.items()}
+    for step in range(STEPS):
+        if step:
+            perturb(both, step)
+        save(both, options.folder / f"synthetic-{step}", "synthetic" + ", one more step" * step)
+
+
+if __name__ == "__main__":
+    main()
