@@ -5324,6 +5324,7 @@ paths:
         | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, batched for up to 250 ms |
         | `message` | a Message, which stays in your inbox until you acknowledge it |
         | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
+        | `dial-back` | a Peer that needs you and may be unable to connect; connect to it (topic `introductions`) |
         | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
         | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
         | `readers` | `{artifact}`: the readers of a private artifact that you read have changed; renew its grant |
@@ -8713,6 +8714,176 @@ paths:
       summary: Advertise more of your IP addresses
       tags:
       - peers
+  /api/v1/peers/{name}/connectivity:
+    put:
+      description: "Members that the tracker sees at your public address also get\
+        \ your local addresses. Unless a probe succeeds, you get a `dial-back` event\
+        \ when a downloader needs you. The report lasts until the next sign-in. Feature\
+        \ `dial-back`."
+      operationId: reportConnectivity
+      parameters:
+      - example: ann
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      requestBody:
+        content:
+          application/json:
+            examples:
+              nat:
+                summary: A machine behind NAT
+                value:
+                  localHosts:
+                  - 192.168.1.20
+            schema:
+              $ref: "#/components/schemas/ConnectivityRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Connectivity"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: "Report your local addresses, and test your port"
+      tags:
+      - peers
   /api/v1/peers/{name}/heartbeat:
     post:
       description: Keeps the peer online for 30 seconds; send one every 10 seconds.
@@ -12095,6 +12266,37 @@ components:
       required:
       - name
       - purpose
+    Connectivity:
+      type: object
+      properties:
+        reachable:
+          type: boolean
+          description: Whether your key answered; absent without a probe.
+    ConnectivityRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        localHosts:
+          type: array
+          description: Your IP addresses behind NAT. Anything but a private address
+            is ignored.
+          items:
+            type: string
+          maxItems: 4
+          minItems: 0
+        localPort:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: "The TCP port at those addresses (default: your listed port)."
+        probe:
+          type:
+          - boolean
+          - "null"
+          description: Whether the tracker tries to connect to your listed addresses.
+      required:
+      - localHosts
     Content:
       type: object
       properties:
@@ -13241,6 +13443,10 @@ components:
     PeerAddress:
       type: object
       properties:
+        closed:
+          type: boolean
+          description: True if the tracker could not connect to this address. Only
+            in answers that name a peer to connect to.
         host:
           type: string
         tcpPort:
@@ -13911,12 +14117,6 @@ components:
           format: int64
           description: On the fullest volume that the agent writes to.
           minimum: 0
-        probe:
-          type:
-          - boolean
-          - "null"
-          description: "Whether the tracker connects to your listed addresses, to\
-            \ see if you are reachable."
         site:
           type:
           - string

@@ -28,7 +28,7 @@ enum RouteExposure {
             joinFetchers listHolders introduce listMessages sendMessage acknowledgeMessages withdrawOffer listOffers getOverview
             listPeers registerPeer deregisterPeer getPeer updateAddresses setExtraAddresses heartbeat signIn signOut getTracker
             listInvitations createInvitation revokeInvitation replaceStandingInvitation addToGroup removeFromGroup reportStatus
-            proveWriterKey getNameReuse
+            proveWriterKey getNameReuse reportConnectivity
             """);
 
     private final String operations;

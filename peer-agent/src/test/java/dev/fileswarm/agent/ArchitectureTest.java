@@ -69,6 +69,7 @@ class ArchitectureTest {
             Map.entry("store", Set.of("model", "hash", "time")),
             Map.entry("tracker", Set.of("model", "time")),
             Map.entry("rollout", Set.of("service", "tracker", "model")),
+            Map.entry("connectivity", Set.of("service", "tracker", "transfer", "wire", "model", "time")),
             Map.entry("selection", Set.of("model")),
             Map.entry("diagnosis", Set.of("model")),
             Map.entry("transport", Set.of("wire", "model", "time")),
@@ -144,6 +145,7 @@ class ArchitectureTest {
             Map.entry(
                     "daemon",
                     Set.of(
+                            "connectivity",
                             "rollout",
                             "library",
                             "subscription",

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.daemon;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.artifact.Grants;
 import dev.fileswarm.agent.artifact.WriterKey;
+import dev.fileswarm.agent.connectivity.Connectivity;
 import dev.fileswarm.agent.download.job.JobManager;
 import dev.fileswarm.agent.download.targets.Meetings;
 import dev.fileswarm.agent.library.Library;
@@ -111,7 +112,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final BanList bans;
     private final Grants grants;
     private final Monitor monitor;
-    private final ExtraAddresses extraAddresses;
+    private final Advertising advertising;
     private final DuplicateIdentity duplicate;
 
     private Agent(AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told)
@@ -147,11 +148,9 @@ public final class Agent implements AgentService, AutoCloseable {
             grants.onChange(pool::grantChanged);
             this.duplicate = new DuplicateIdentity(settings.name(), identity.key(), transport, Clock.system());
             this.listener = opened.add(listen(transport));
-            this.extraAddresses = new ExtraAddresses(
-                    settings.name(), tracker, () -> ExtraAddresses.candidates(settings), Clock.system());
-            HostClaim claim = new HostClaim(settings, tracker);
+            this.advertising = new Advertising(settings, tracker, pool, listener.port());
             PresenceListener heard =
-                    new PresenceListeners(duplicate, standing, grants, people.heartbeats(), claim, extraAddresses);
+                    new PresenceListeners(duplicate, standing, grants, people.heartbeats(), advertising);
             this.presence =
                     opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
             people.watch(presence);
@@ -176,16 +175,15 @@ public final class Agent implements AgentService, AutoCloseable {
             this.services = DownloadServices.open(
                     settings,
                     held,
-                    new DownloadServices.Network(tracker, artifacts, people, pool, meetings, traffic, duplicate),
+                    new DownloadServices.Network(
+                            tracker, artifacts, people, pool, meetings, traffic, duplicate, connectivity()),
                     told,
                     opened);
             this.jobs = services.jobs();
             this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
             serveLeft();
             held.startChecks(this::recheckFiles, opened);
-            timers.every(HostClaim.PERIOD, claim::check);
-            timers.every(ExtraAddresses.CHECK_INTERVAL, extraAddresses::checkInBackground);
-            timers.after(ExtraAddresses.CHECK_INTERVAL, extraAddresses::start);
+            advertising.schedule(timers);
             isComplete = true;
         } finally {
             if (!isComplete) opened.close();
@@ -243,7 +241,7 @@ public final class Agent implements AgentService, AutoCloseable {
     public void goOn() {
         jobs.becomeLongLived();
         services.subscriptions().start();
-        extraAddresses.start();
+        advertising.advertise();
         serveLeft();
     }
 
@@ -355,6 +353,11 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public RolloutsService rollouts() {
         return new OwnSource(tracker, held.trees(), duplicate, settings.name()).rollouts();
+    }
+
+    @Override
+    public Connectivity connectivity() {
+        return advertising.connectivity();
     }
 
     @Override

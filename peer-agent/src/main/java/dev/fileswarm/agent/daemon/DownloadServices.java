@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.connectivity.Connectivity;
 import dev.fileswarm.agent.download.engine.PoolDialer;
 import dev.fileswarm.agent.download.job.JobManager;
 import dev.fileswarm.agent.download.targets.FormerFiles;
@@ -44,7 +45,8 @@ record DownloadServices(
             PeerPool pool,
             Meetings meetings,
             Traffic traffic,
-            DuplicateIdentity duplicate) {}
+            DuplicateIdentity duplicate,
+            Connectivity connectivity) {}
 
     /** Assembles the parts, and adds those that need closing to {@code opened}. */
     static DownloadServices open(
@@ -74,7 +76,8 @@ record DownloadServices(
                 artifacts,
                 indexes,
                 new TreeEstimates(indexes, held),
-                network.duplicate());
+                network.duplicate(),
+                network.connectivity());
         StreamDownloads streams =
                 new StreamDownloads(transfers, indexes, settings.storeFolder().resolve("streams"));
 
@@ -94,6 +97,7 @@ record DownloadServices(
         network.people().forwardEventsTo(event -> {
             artifacts.grants().on(event);
             subscriptions.on(event);
+            network.connectivity().on(event);
         });
         artifacts.grants().onChange(_ -> subscriptions.on(new FeedEvent.ReadersChanged()));
 

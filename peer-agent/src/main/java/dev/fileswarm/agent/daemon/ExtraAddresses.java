@@ -74,7 +74,10 @@ final class ExtraAddresses implements PresenceListener {
 
     /** The routable addresses that an agent listens on; none if its settings name the host to advertise. */
     static List<InetAddress> candidates(AgentSettings settings) {
-        if (settings.host().isPresent()) return List.of();
+        return settings.host().isPresent() ? List.of() : listening(settings);
+    }
+
+    static List<InetAddress> listening(AgentSettings settings) {
         return settings.bind()
                 .filter(bind -> !bind.isAnyLocalAddress())
                 .map(bind ->

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.daemon;
 
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.connectivity.Connectivity;
 import dev.fileswarm.agent.download.targets.TreeEstimates;
 import dev.fileswarm.agent.download.targets.TreeIndexes;
 import dev.fileswarm.agent.model.PeerKey;
@@ -38,13 +39,18 @@ record Trees(
         Artifacts artifacts,
         TreeIndexes indexes,
         TreeEstimates estimates,
-        DuplicateIdentity duplicate)
+        DuplicateIdentity duplicate,
+        Connectivity connectivity)
         implements TreesService {
     @Override
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         PushReport report = DiskProblems.explaining(() -> publisher.push(request, listener));
         duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
+        connectivity
+                .checkSubscribers(
+                        report.version(), PushTarget.parse(request.name()).tag())
+                .ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
         return report;
     }
 

@@ -143,6 +143,7 @@ final class TableKeeper implements AutoCloseable {
                     FeedEvent.Resync _,
                     FeedEvent.MessageWaiting _,
                     FeedEvent.Assigned _,
+                    FeedEvent.DialBack _,
                     FeedEvent.ReadersChanged _,
                     FeedEvent.Introduced _ -> false;
         };
@@ -210,6 +211,7 @@ final class TableKeeper implements AutoCloseable {
             case FeedEvent.Ended _ -> isCurrent = false;
             case FeedEvent.MessageWaiting _,
                     FeedEvent.Assigned _,
+                    FeedEvent.DialBack _,
                     FeedEvent.ReadersChanged _,
                     FeedEvent.Introduced _ -> {}
         }

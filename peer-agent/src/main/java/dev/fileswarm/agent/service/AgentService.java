@@ -54,6 +54,9 @@ public interface AgentService {
     /** Who may read private artifacts. */
     ReadersService readers();
 
+    /** The paths to other machines. */
+    ConnectivityService connectivity();
+
     /** The progress of rollouts. */
     RolloutsService rollouts();
 

@@ -56,6 +56,9 @@ public sealed interface FeedEvent {
         }
     }
 
+    /** A machine needs this one, and may be unable to connect to it. */
+    record DialBack(PeerInfo peer) implements FeedEvent {}
+
     /** Events were missed: only the lists tell. */
     record Resync(String reason) implements FeedEvent {}
 

@@ -95,6 +95,7 @@ final class FeedReader extends EventSourceListener {
                     case "assignment" -> new FeedEvent.Assigned();
                     case "readers" -> new FeedEvent.ReadersChanged();
                     case "introduction" -> FeedReader.<FeedEvent.Introduced>parse(data, INTRODUCED);
+                    case "dial-back" -> new FeedEvent.DialBack(parse(data, PEER));
                     case "resync" -> new FeedEvent.Resync(reason(data));
                     case "goodbye" -> {
                         goodbye = reason(data);

@@ -4,10 +4,11 @@ import dev.fileswarm.agent.model.PeerName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of {@link TrackerFeature#MEMBERS}, and bans. All but {@link #report} need the operator token. Thread-safe. */
+/** The routes of {@link TrackerFeature#MEMBERS}, and bans. All but the reports need the operator token. Thread-safe. */
 @NullMarked
 public final class MemberClient {
     private final TrackerClient tracker;
@@ -16,8 +17,10 @@ public final class MemberClient {
         this.tracker = tracker;
     }
 
-    /** An agent's report. With {@code probe}, the tracker tries to connect to the agent. */
-    public record Status(@Nullable String site, @Nullable Long freeDiskBytes, boolean probe) {}
+    /** An agent's report. */
+    public record Status(@Nullable String site, @Nullable Long freeDiskBytes) {}
+
+    private record Probe(@Nullable Boolean reachable) {}
 
     /** An entry of the audit log. */
     public record AuditEntry(
@@ -30,6 +33,19 @@ public final class MemberClient {
 
     public void report(PeerName self, Status status) throws TrackerException {
         tracker.send("PUT", new Query("/peers/" + Query.segment(self) + "/status"), status);
+    }
+
+    /**
+     * Reports this agent's addresses behind NAT, and has the tracker connect to its listed ones. Needs {@link TrackerFeature#DIAL_BACK}.
+     *
+     * @return whether the tracker reached the agent; empty if it lists no port
+     */
+    public Optional<Boolean> reportConnectivity(PeerName self, List<String> localHosts, int localPort)
+            throws TrackerException {
+        Query route = new Query("/peers/" + Query.segment(self) + "/connectivity");
+        Map<String, Object> body = Map.of("localHosts", localHosts, "localPort", localPort, "probe", true);
+        Probe probe = Answers.read(tracker.send("PUT", route, body), Json.type(Probe.class));
+        return Optional.ofNullable(probe.reachable());
     }
 
     public Invitation.Issued invite(Invitation.Terms terms) throws TrackerException {

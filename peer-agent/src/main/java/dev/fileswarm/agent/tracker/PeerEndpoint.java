@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.model.PeerAddress;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -9,8 +10,17 @@ import java.util.Optional;
  *
  * @param tcpPort 0 where the peer listens on none
  * @param udpPort 0 where the peer speaks no UDP
+ * @param closed true if the tracker could not connect to it; otherwise null
  */
-public record PeerEndpoint(String host, int tcpPort, int udpPort) {
+public record PeerEndpoint(
+        String host,
+        int tcpPort,
+        int udpPort,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Boolean closed) {
+    public PeerEndpoint(String host, int tcpPort, int udpPort) {
+        this(host, tcpPort, udpPort, null);
+    }
+
     /** The host as an IP address; empty for a host name, which is not resolved. */
     public Optional<InetAddress> ipAddress() {
         try {
@@ -28,6 +38,8 @@ public record PeerEndpoint(String host, int tcpPort, int udpPort) {
 
     /** The address, where it can be dialled. */
     public Optional<PeerAddress> dialable() {
-        return tcpPort == 0 ? Optional.empty() : Optional.of(new PeerAddress(host, tcpPort, udpPort));
+        return tcpPort == 0
+                ? Optional.empty()
+                : Optional.of(new PeerAddress(host, tcpPort, udpPort, Boolean.TRUE.equals(closed)));
     }
 }

@@ -11,6 +11,8 @@ public enum TrackerFeature {
     READERS("readers"),
     /** Registering and signing in take the agent's version. */
     AGENT_VERSION("agent-version"),
+    /** Agents report their connectivity, and closed ones are told which machines to connect to. */
+    DIAL_BACK("dial-back"),
     /** A member can prove a writer key. */
     WRITER_KEYS("writer-keys"),
 

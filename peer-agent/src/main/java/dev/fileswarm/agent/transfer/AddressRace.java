@@ -24,6 +24,9 @@ final class AddressRace implements AutoCloseable {
         record Reached(Link link) implements Result {}
 
         record Missed(String why) implements Result {}
+
+        /** The caller has a link from elsewhere. */
+        record Abandoned() implements Result {}
     }
 
     /** @param key that has to answer; null for any, which its credential then has to fit */
@@ -34,6 +37,11 @@ final class AddressRace implements AutoCloseable {
 
     void start(PeerAddress address) {
         Thread.ofVirtual().name("fileswarm-dial-" + address).start(() -> finish(dial(address)));
+    }
+
+    /** Ends the wait for the next result. Any thread may call this. */
+    void abandon() {
+        finish(new Result.Abandoned());
     }
 
     /** Waits for the next result. @return null if there is none in time */

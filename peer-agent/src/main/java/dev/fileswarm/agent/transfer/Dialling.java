@@ -27,6 +27,9 @@ final class Dialling {
     /** How long one address is dialled before the next is dialled too. */
     private static final Duration STAGGER = Duration.ofMillis(300);
 
+    /** How long a closed peer gets to dial this one, which the tracker asks it to do. */
+    private static final Duration DIAL_BACK_PATIENCE = Duration.ofSeconds(2);
+
     private final Dialer dialer;
     private final LinkTable table;
     private final BiFunction<Link, PeerName, Opening> starter;
@@ -60,6 +63,7 @@ final class Dialling {
             }
         }
         try {
+            table.find(name).ifPresent(this::opened); // it may have opened before the attempt was registered
             PeerConnection connection = dial(name, key, addresses, own);
             own.complete(connection);
             return requireKey(connection, key);
@@ -88,7 +92,9 @@ final class Dialling {
         if (addresses.isEmpty()) throw failed(name, "it has no address", null);
         List<String> misses = new ArrayList<>();
         int started = 0;
+        long startNanos = System.nanoTime();
         try (AddressRace race = new AddressRace(dialer, key)) {
+            var _ = own.thenRun(race::abandon);
             while (misses.size() < addresses.size()) {
                 if (started < addresses.size()) race.start(addresses.get(started++));
                 AddressRace.Result result;
@@ -101,6 +107,7 @@ final class Dialling {
                 } while (result == null && started == addresses.size());
                 switch (result) {
                     case null -> {} // the next one
+                    case AddressRace.Result.Abandoned _ -> {}
                     case AddressRace.Result.Reached(Link link) -> {
                         return open(name, link, own);
                     }
@@ -108,7 +115,17 @@ final class Dialling {
                 }
             }
         }
-        throw failed(name, String.join("; ", misses), null);
+        String why = String.join("; ", misses);
+        if (addresses.stream().noneMatch(PeerAddress::closed)) throw failed(name, why, null);
+        try {
+            return await(name, own, DIAL_BACK_PATIENCE.minusNanos(System.nanoTime() - startNanos));
+        } catch (PeerUnavailableException e) {
+            throw failed(
+                    name,
+                    "no path: it is behind NAT or a firewall, and has not connected to this machine; open a port on"
+                            + " either machine, or have a reachable one subscribe or download too; " + why,
+                    e);
+        }
     }
 
     private PeerConnection open(PeerName name, Link link, CompletableFuture<PeerConnection> own)

@@ -143,6 +143,11 @@ public final class PeerPool implements AutoCloseable {
         return link.isPresent();
     }
 
+    /** Whether there are as many links as this peer serves. */
+    public boolean isFull() {
+        return table.all().size() >= settings.maxLinks();
+    }
+
     /** All open links. */
     public List<RemotePeer> peers() {
         return List.copyOf(table.all());

@@ -81,6 +81,8 @@ final class Examples {
                 List.of(new Body("ports", "Change both ports", Map.of("tcpPort", 55001, "udpPort", 55001)));
             case "setExtraAddresses" ->
                 List.of(new Body("none", "Clear the extra addresses", Map.of("addresses", List.of())));
+            case "reportConnectivity" ->
+                List.of(new Body("nat", "A machine behind NAT", Map.of("localHosts", List.of("192.168.1.20"))));
             case "reportStatus" -> List.of(new Body("site", "A machine in Berlin", Map.of("site", "berlin")));
             case "createInvitation" ->
                 List.of(new Body("group", "Ten machines of one group", Map.of("uses", 10, "groups", List.of("gpu"))));

@@ -86,6 +86,7 @@ class EventController {
                     | `offers` | `{added: [Offer], removed: [{content, name, owner}]}`, batched for up to 250 ms |
                     | `message` | a Message, which stays in your inbox until you acknowledge it |
                     | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
+                    | `dial-back` | a Peer that needs you and may be unable to connect; connect to it (topic `introductions`) |
                     | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
                     | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
                     | `readers` | `{artifact}`: the readers of a private artifact that you read have changed; renew its grant |

@@ -16,6 +16,7 @@ final class FeedCodec {
     private static final String OTHER = "other";
     private static final String NAMES = "names";
     private static final String TAG = "tag";
+    private static final String DIALERS = "dialers";
 
     private FeedCodec() {}
 
@@ -38,6 +39,15 @@ final class FeedCodec {
             case FeedEvent.Introduction introduction ->
                 document("introduction", introduction.to())
                         .append(OTHER, introduction.from().text());
+            // Stored as mail without receivers. For an unknown kind, an earlier tracker
+            // of the same store would make all its clients resynchronize.
+            case FeedEvent.DialBack request ->
+                document("mail", request.name())
+                        .append("message", "")
+                        .append(NAMES, List.of())
+                        .append(
+                                DIALERS,
+                                request.dialers().stream().map(PeerName::text).toList());
             case FeedEvent.Sight sight ->
                 document("sight", sight.name()).append(OTHER, sight.reader().text());
             case FeedEvent.SignedOut out -> document("signed-out", out.name()).append("session", out.session());
@@ -58,6 +68,13 @@ final class FeedCodec {
 
     /** What a newer tracker tells and this one does not know is as if it were lost. */
     static FeedEvent decode(Document event) {
+        if (event.containsKey(DIALERS)) {
+            return new FeedEvent.DialBack(
+                    name(event),
+                    event.getList(DIALERS, String.class).stream()
+                            .map(PeerName::of)
+                            .toList());
+        }
         return switch (event.getString(KIND)) {
             case "online" ->
                 new FeedEvent.Presence(name(event), true, event.getDate("at").toInstant());

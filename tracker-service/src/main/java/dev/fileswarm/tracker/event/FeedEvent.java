@@ -67,6 +67,14 @@ sealed interface FeedEvent {
 
     record Introduction(PeerName to, PeerName from) implements FeedEvent {}
 
+    /** The dialers are asked to connect to {@code name}. */
+    record DialBack(PeerName name, List<PeerName> dialers) implements FeedEvent {
+        @Override
+        public int weight() {
+            return 1 + dialers.size();
+        }
+    }
+
     /** What {@code reader} may see of {@code name} has changed. */
     record Sight(PeerName name, PeerName reader) implements FeedEvent {
         @Override

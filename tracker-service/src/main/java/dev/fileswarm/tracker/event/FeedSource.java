@@ -32,6 +32,7 @@ class FeedSource {
             case PeerEvent.SightChanged changed -> feed.tell(new FeedEvent.Sight(changed.name(), changed.reader()));
             case PeerEvent.Introduced introduced ->
                 feed.tell(new FeedEvent.Introduction(introduced.name(), introduced.from()));
+            case PeerEvent.DialBack request -> feed.tell(new FeedEvent.DialBack(request.name(), request.dialers()));
             case PeerEvent.SignedOut out ->
                 feed.tell(new FeedEvent.SignedOut(
                         out.name(), out.session() == null ? null : out.session().id()));

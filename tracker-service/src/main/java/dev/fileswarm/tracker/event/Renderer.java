@@ -7,6 +7,7 @@ import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
 import dev.fileswarm.tracker.content.OfferLookup;
 import dev.fileswarm.tracker.peer.Blocks;
+import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.Introductions;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.PeerView;
@@ -38,6 +39,7 @@ import org.springframework.stereotype.Component;
 class Renderer {
     private final Peers peers;
     private final Blocks blocks;
+    private final Connectivity connectivity;
     private final Introductions introductions;
     private final OfferLookup offers;
     private final RolloutLookup rollouts;
@@ -47,6 +49,7 @@ class Renderer {
     Renderer(
             Peers peers,
             Blocks blocks,
+            Connectivity connectivity,
             Introductions introductions,
             OfferLookup offers,
             RolloutLookup rollouts,
@@ -54,6 +57,7 @@ class Renderer {
             ReadAccess access) {
         this.peers = peers;
         this.blocks = blocks;
+        this.connectivity = connectivity;
         this.introductions = introductions;
         this.offers = offers;
         this.rollouts = rollouts;
@@ -88,6 +92,7 @@ class Renderer {
             case FeedEvent.Offers some ->
                 some.keys().stream().map(OfferKey::owner).collect(Collectors.toSet());
             case FeedEvent.Sight sight -> Set.of(sight.name());
+            case FeedEvent.DialBack request -> Set.of(request.name());
             case FeedEvent.Introduction ignored -> Set.of();
             case FeedEvent.Mail ignored -> Set.of();
             case FeedEvent.SignedOut ignored -> Set.of();
@@ -129,6 +134,7 @@ class Renderer {
                             new Outgoing.Mail(mail.messageId(), cursor),
                             mail.receivers().stream().filter(isReader).collect(Collectors.toSet()));
                 case FeedEvent.Introduction introduction -> introduction(introduction, cursor);
+                case FeedEvent.DialBack request -> dialBack(request, cursor);
                 case FeedEvent.Sight sight -> sight(sight, cursor);
                 case FeedEvent.SignedOut out -> rendering.signedOut(out.name(), out.session());
                 case FeedEvent.Assigned assigned -> assignment(assigned.tag(), Set.copyOf(assigned.only()), cursor);
@@ -194,6 +200,19 @@ class Renderer {
                     .ifPresent(told -> rendering.toEach(
                             Topic.INTRODUCTIONS,
                             Map.of(introduction.to(), events.event("introduction", cursor, told))));
+        }
+
+        private void dialBack(FeedEvent.DialBack request, String cursor) {
+            PeerInfo peer = known.get(request.name());
+            if (peer == null || !peer.serves()) return;
+            Map<PeerName, String> texts = new HashMap<>();
+            for (PeerName dialer : request.dialers()) {
+                if (!isReader.test(dialer) || hiddenFrom(peer.name()).contains(dialer)) continue;
+                texts.put(
+                        dialer,
+                        events.event("dial-back", cursor, PeerView.of(peer, connectivity.seenBy(dialer), true)));
+            }
+            rendering.toEach(Topic.INTRODUCTIONS, texts);
         }
 
         private void assignment(TagId tag, Set<PeerName> only, String cursor) {

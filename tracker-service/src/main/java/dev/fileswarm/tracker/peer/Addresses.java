@@ -51,7 +51,7 @@ class Addresses {
     }
 
     /** Empty for a malformed address, which is left out like any other that fails verification. */
-    private static Optional<InetAddress> literal(String text) {
+    static Optional<InetAddress> literal(String text) {
         try {
             return Optional.of(Network.parse(text).base());
         } catch (IllegalArgumentException e) {

@@ -10,7 +10,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Features {
     static final List<String> NAMES = List.of(
-            "writer-keys", "agent-version", "members", "tag-moves", "rollout-batches", "highest-version", "readers");
+            "writer-keys",
+            "agent-version",
+            "members",
+            "tag-moves",
+            "rollout-batches",
+            "highest-version",
+            "readers",
+            "dial-back");
 
     static final String DESCRIPTION =
             "The optional parts of the API that this tracker implements. Send a field that belongs to"

@@ -4,6 +4,7 @@ import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.PeerName;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -13,12 +14,19 @@ import org.springframework.stereotype.Component;
 public class Introductions {
     private final Peers peers;
     private final Blocks blocks;
+    private final Connectivity connectivity;
     private final Credentials credentials;
     private final ApplicationEventPublisher events;
 
-    Introductions(Peers peers, Blocks blocks, Credentials credentials, ApplicationEventPublisher events) {
+    Introductions(
+            Peers peers,
+            Blocks blocks,
+            Connectivity connectivity,
+            Credentials credentials,
+            ApplicationEventPublisher events) {
         this.peers = peers;
         this.blocks = blocks;
+        this.connectivity = connectivity;
         this.credentials = credentials;
         this.events = events;
     }
@@ -42,7 +50,9 @@ public class Introductions {
                     ErrorCode.PEER_OFFLINE,
                     "'" + other.name() + "' is offline. Send a message instead; it will be delivered later.");
         events.publishEvent(new PeerEvent.Introduced(other.name(), me.name()));
-        return view(other);
+        if (connectivity.mayBeClosed(other.name()))
+            events.publishEvent(new PeerEvent.DialBack(me.name(), List.of(other.name())));
+        return view(other, connectivity.seenBy(caller));
     }
 
     /** What the other side of an introduction is told; empty when the name was given up since. */
@@ -53,9 +63,9 @@ public class Introductions {
         });
     }
 
-    private IntroductionController.IntroductionView view(PeerInfo peer) {
+    private IntroductionController.IntroductionView view(PeerInfo peer, Connectivity.View view) {
         Credentials.Credential credential = credentials.issue(peer.name(), Text.bytes(peer.key()));
         return new IntroductionController.IntroductionView(
-                PeerView.of(peer, true), credential.text(), credential.expiresAt());
+                PeerView.of(peer, view, true), credential.text(), credential.expiresAt());
     }
 }

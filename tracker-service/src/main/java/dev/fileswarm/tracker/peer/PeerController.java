@@ -49,6 +49,7 @@ class PeerController {
     private final Addresses addresses;
     private final Peers peers;
     private final Blocks blocks;
+    private final Connectivity connectivity;
     private final Removal removal;
     private final AuditLog audit;
 
@@ -58,6 +59,7 @@ class PeerController {
             Addresses addresses,
             Peers peers,
             Blocks blocks,
+            Connectivity connectivity,
             Removal removal,
             AuditLog audit) {
         this.accounts = accounts;
@@ -65,6 +67,7 @@ class PeerController {
         this.addresses = addresses;
         this.peers = peers;
         this.blocks = blocks;
+        this.connectivity = connectivity;
         this.removal = removal;
         this.audit = audit;
     }
@@ -156,7 +159,7 @@ class PeerController {
     @GetMapping("/{name}")
     PeerView get(@PathVariable PeerName name, Caller caller) {
         PeerInfo peer = peers.recalled(name);
-        return PeerView.of(blocks.sightOf(caller).see(peer), caller.signedIn());
+        return PeerView.of(blocks.sightOf(caller).see(peer), connectivity.seenBy(caller), caller.signedIn());
     }
 
     @Operation(

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.tracker.shared.PeerName;
+import java.util.List;
 
 /** What happened to a peer; published inside the process, in the thread that caused it. */
 public sealed interface PeerEvent {
@@ -22,6 +23,9 @@ public sealed interface PeerEvent {
 
     /** The peer is told that {@code from} was given its address, to open a private link. */
     record Introduced(PeerName name, PeerName from) implements PeerEvent {}
+
+    /** The peer may be unable to connect to {@code dialers}, which are asked to connect to it. */
+    record DialBack(PeerName name, List<PeerName> dialers) implements PeerEvent {}
 
     /**
      * Tokens of the peer are good no more.

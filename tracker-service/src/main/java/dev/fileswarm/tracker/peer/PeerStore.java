@@ -31,6 +31,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 class PeerStore implements StoreIndexes {
     private static final String EPHEMERAL = "enrollment.ephemeral";
+    private static final String REACHABLE = "status.reachable";
+    private static final String LOCAL_ADDRESSES = "status.localAddresses";
 
     private final MongoOperations mongo;
     private final PeerMemory memory;
@@ -148,6 +150,8 @@ class PeerStore implements StoreIndexes {
                 .set("udpPort", udpPort)
                 .unset("claimedHost")
                 .unset("extraAddresses")
+                .unset(REACHABLE)
+                .unset(LOCAL_ADDRESSES)
                 .unset(host.otherField())
                 .set(host.field(), host.text());
         if (agentVersion == null) update.unset("agentVersion");
@@ -173,8 +177,21 @@ class PeerStore implements StoreIndexes {
         return changes(name, present(name), update);
     }
 
-    boolean setStatus(PeerName name, MachineStatus status) {
-        return changes(name, present(name), new Update().set("status", status));
+    boolean setStatus(PeerName name, String site, Long freeDiskBytes) {
+        return changes(
+                name, present(name), new Update().set("status.site", site).set("status.freeDiskBytes", freeDiskBytes));
+    }
+
+    boolean setLocalAddresses(PeerName name, List<PeerAddress> addresses) {
+        return changes(name, present(name), new Update().set(LOCAL_ADDRESSES, addresses));
+    }
+
+    /** Does nothing if the peer has moved to another port during the probe. */
+    void setReachable(PeerDocument probed, boolean reachable) {
+        changes(
+                probed.peerName(),
+                same(probed).addCriteria(where("tcpPort").is(probed.tcpPort())),
+                new Update().set(REACHABLE, reachable));
     }
 
     boolean existsIn(String group) {

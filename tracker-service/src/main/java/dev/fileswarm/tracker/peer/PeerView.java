@@ -29,13 +29,17 @@ public record PeerView(
         @Schema(description = "True for a member that vanishes when it stops; otherwise absent.")
         Boolean ephemeral) {
     public static PeerView of(PeerInfo peer, boolean withAddresses) {
+        return of(peer, PeerInfo::addresses, withAddresses);
+    }
+
+    public static PeerView of(PeerInfo peer, Connectivity.View view, boolean withAddresses) {
         return new PeerView(
                 peer.name().text(),
                 peer.key(),
                 peer.online(),
                 peer.registeredAt(),
                 peer.lastSeenAt(),
-                withAddresses ? peer.addresses() : null,
+                withAddresses ? view.addressesOf(peer) : null,
                 withAddresses ? peer.agentVersion() : null,
                 peer.ephemeral() ? true : null);
     }

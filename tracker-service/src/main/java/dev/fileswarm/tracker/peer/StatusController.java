@@ -13,9 +13,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
-import java.net.InetAddress;
-import java.time.Clock;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -31,15 +28,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class StatusController {
     private final PeerStore peers;
-    private final HostVerifier verifier;
     private final Limits limits;
-    private final Clock clock;
 
-    StatusController(PeerStore peers, HostVerifier verifier, Limits limits, Clock clock) {
+    StatusController(PeerStore peers, Limits limits) {
         this.peers = peers;
-        this.verifier = verifier;
         this.limits = limits;
-        this.clock = clock;
     }
 
     record StatusRequest(
@@ -49,11 +42,7 @@ class StatusController {
             String site,
 
             @Min(0) @Schema(description = "On the fullest volume that the agent writes to.") @Nullable
-            Long freeDiskBytes,
-
-            @Schema(description = "Whether the tracker connects to your listed addresses, to see if you are reachable.")
-            @Nullable
-            Boolean probe) {}
+            Long freeDiskBytes) {}
 
     @Operation(
             operationId = "reportStatus",
@@ -62,19 +51,9 @@ class StatusController {
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
     @PutMapping("/api/v1/peers/{name}/status")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void report(
-            @PathVariable PeerName name, @Valid @RequestBody StatusRequest request, Caller caller, CallerHost host) {
+    void report(@PathVariable PeerName name, @Valid @RequestBody StatusRequest request, Caller caller) {
         PeerController.requireOwn(name, caller);
         limits.take(Rate.STATUS_REPORTS_PER_PEER, name.key());
-        PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
-        PeerInfo info = peer.info(clock.instant());
-        Boolean reachable =
-                Objects.requireNonNullElse(peer.status(), MachineStatus.UNKNOWN).reachable();
-        if (Objects.requireNonNullElse(request.probe(), false) && info.serves()) {
-            reachable = verifier.reaches(
-                    peer, info.addresses(), InetAddress.ofLiteral(host.text()).isLoopbackAddress());
-        }
-        if (!peers.setStatus(name, new MachineStatus(request.site(), request.freeDiskBytes(), reachable)))
-            throw Presence.unknown(name);
+        if (!peers.setStatus(name, request.site(), request.freeDiskBytes())) throw Presence.unknown(name);
     }
 }

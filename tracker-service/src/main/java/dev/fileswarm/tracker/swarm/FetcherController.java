@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.swarm;
 
 import dev.fileswarm.tracker.peer.Blocks;
+import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.PeerAddress;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
@@ -30,11 +31,13 @@ class FetcherController {
     private final Fetchers fetchers;
     private final Peers peers;
     private final Blocks blocks;
+    private final Connectivity connectivity;
 
-    FetcherController(Fetchers fetchers, Peers peers, Blocks blocks) {
+    FetcherController(Fetchers fetchers, Peers peers, Blocks blocks, Connectivity connectivity) {
         this.fetchers = fetchers;
         this.peers = peers;
         this.blocks = blocks;
+        this.connectivity = connectivity;
     }
 
     @Schema(name = "Fetchers")
@@ -54,8 +57,8 @@ class FetcherController {
 
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             List<PeerAddress> addresses) {
-        static FetcherView of(PeerInfo peer) {
-            return new FetcherView(peer.name().text(), peer.key(), peer.addresses());
+        static FetcherView of(PeerInfo peer, Connectivity.View view) {
+            return new FetcherView(peer.name().text(), peer.key(), view.addressesOf(peer));
         }
     }
 
@@ -74,6 +77,8 @@ class FetcherController {
             Caller caller) {
         PeerInfo self = peers.announcer(caller).info();
         List<PeerInfo> others = fetchers.join(content, self.name(), limit, blocks.sightOf(caller));
-        return new FetchersView(others.stream().map(FetcherView::of).toList());
+        Connectivity.View view = connectivity.seenBy(caller);
+        return new FetchersView(
+                others.stream().map(other -> FetcherView.of(other, view)).toList());
     }
 }

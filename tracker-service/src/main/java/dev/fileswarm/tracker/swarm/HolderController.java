@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.swarm;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.tracker.peer.Blocks;
+import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.PeerAddress;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
@@ -30,10 +31,14 @@ class HolderController {
 
     private final Holders holders;
     private final Blocks blocks;
+    private final Connectivity connectivity;
+    private final DialBacks dialBacks;
 
-    HolderController(Holders holders, Blocks blocks) {
+    HolderController(Holders holders, Blocks blocks, Connectivity connectivity, DialBacks dialBacks) {
         this.holders = holders;
         this.blocks = blocks;
+        this.connectivity = connectivity;
+        this.dialBacks = dialBacks;
     }
 
     @Schema(name = "Holders")
@@ -76,11 +81,11 @@ class HolderController {
                     description = "Bitmap of the chunks held, in base64url. Chunk i is bit 7 - i % 8 of byte i / 8."
                             + " Omitted unless you are signed in.")
             String map) {
-        static HolderView of(Holders.Holder holder, boolean withDetails) {
+        static HolderView of(Holders.Holder holder, Connectivity.View view, boolean withDetails) {
             return new HolderView(
                     holder.peer().name().text(),
                     holder.peer().key(),
-                    withDetails ? holder.peer().addresses() : null,
+                    withDetails ? view.addressesOf(holder.peer()) : null,
                     holder.holding().complete(),
                     holder.holding().held(),
                     withDetails ? holder.chunks().text() : null);
@@ -102,8 +107,10 @@ class HolderController {
             @RequestParam(defaultValue = DEFAULT_LIMIT) @Min(1) @Max(1_000) int limit,
             Caller caller) {
         Holders.Found found = holders.find(content, asked(content, chunks), limit, blocks.sightOf(caller));
+        caller.peer().ifPresent(name -> dialBacks.listed(name, content, found.holders(), limit));
+        Connectivity.View view = connectivity.seenBy(caller);
         List<HolderView> shown = found.holders().stream()
-                .map(holder -> HolderView.of(holder, caller.signedIn()))
+                .map(holder -> HolderView.of(holder, view, caller.signedIn()))
                 .toList();
         return new HoldersView(content.text(), content.chunkCount(), shown, found.available());
     }

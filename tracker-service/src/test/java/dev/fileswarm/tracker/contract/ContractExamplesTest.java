@@ -93,6 +93,7 @@ class ContractExamplesTest {
             new Step("unblock", "ben", 204),
             new Step("withdrawOffer", "ann", 204),
             new Step("reportStatus", "ann", 204),
+            new Step("reportConnectivity", "ann", 200),
             new Step("createInvitation", "operator", 201),
             new Step("listInvitations", "operator", 200),
             new Step("revokeInvitation", "operator", 200),

@@ -90,8 +90,8 @@ class MembersTest {
         assertThat(names("/members?reachability=unreachable")).isEmpty();
 
         peer.api()
-                .send("PUT", "/api/v1/peers/walled/status", body("probe", true))
-                .is(204);
+                .send("PUT", "/api/v1/peers/walled/connectivity", body("localHosts", List.of(), "probe", true))
+                .is(200);
 
         assertThat(names("/members?reachability=unreachable")).containsExactly("walled");
     }

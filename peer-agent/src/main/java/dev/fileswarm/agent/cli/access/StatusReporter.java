@@ -28,9 +28,6 @@ public final class StatusReporter implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StatusReporter.class);
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** A probe costs the tracker a TLS handshake. */
-    private static final int REPORTS_PER_PROBE = 15;
-
     private final Agent agent;
     private final PeerName self;
     private final TrackerClient tracker;
@@ -69,10 +66,10 @@ public final class StatusReporter implements AutoCloseable {
     }
 
     private void run() {
-        long sent = 0;
+        boolean isSupported = false;
         try {
             while (true) {
-                if (agent.isOnline() && report(sent % REPORTS_PER_PROBE == 0)) sent++;
+                if (agent.isOnline()) isSupported = report(isSupported);
                 Thread.sleep(INTERVAL);
             }
         } catch (InterruptedException e) {
@@ -80,13 +77,13 @@ public final class StatusReporter implements AutoCloseable {
         }
     }
 
-    private boolean report(boolean probe) {
+    private boolean report(boolean isSupported) {
         try {
-            if (probe && !tracker.supports(TrackerFeature.MEMBERS)) return false;
+            if (!isSupported && !tracker.supports(TrackerFeature.MEMBERS)) return false;
             List<Path> folders = new ArrayList<>(List.of(store));
             agent.subscriptions().list().forEach(subscription -> folders.add(Path.of(subscription.folder())));
             new MemberClient(tracker)
-                    .report(self, new MemberClient.Status(config.get().site().orElse(null), freeBytes(folders), probe));
+                    .report(self, new MemberClient.Status(config.get().site().orElse(null), freeBytes(folders)));
             return true;
         } catch (IOException | AgentException | CommandFailure e) {
             log.debug("Cannot report this machine's status: {}", e.getMessage());

@@ -127,8 +127,7 @@ public final class JoinCommand extends Command {
 
     private void reportSite() throws IOException {
         if (!invocation().tracker().supports(TrackerFeature.MEMBERS)) return;
-        MemberClient.Status status =
-                new MemberClient.Status(site, StatusReporter.freeBytes(List.of(home().folder())), /* probe= */ false);
+        MemberClient.Status status = new MemberClient.Status(site, StatusReporter.freeBytes(List.of(home().folder())));
         member().write(tracker -> {
             new MemberClient(tracker).report(member().requireName(), status);
             return status;

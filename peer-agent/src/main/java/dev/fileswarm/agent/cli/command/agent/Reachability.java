@@ -7,10 +7,12 @@ import dev.fileswarm.agent.daemon.AgentSettings;
 import dev.fileswarm.agent.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.daemon.HomeLock;
 import dev.fileswarm.agent.daemon.PortSettings;
+import dev.fileswarm.agent.model.AgentVersion;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
+import dev.fileswarm.agent.service.ConnectivityService;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code ports} check of {@code doctor}: whether other members can connect to this peer. */
+/** The {@code ports} check of {@code doctor}: whether this machine and the others can connect, in either direction. */
 @NullMarked
 final class Reachability {
     private static final String ABOUT = "ports";
@@ -56,7 +58,7 @@ final class Reachability {
 
     Finding check() throws IOException, AgentException, InterruptedException {
         Optional<AgentService> agent = BackgroundAgent.running(invocation.home());
-        return agent.isPresent() ? ofRunning(agent.get().status()) : ofStopped();
+        return agent.isPresent() ? ofRunning(agent.get()) : ofStopped();
     }
 
     private Finding ofStopped() throws IOException {
@@ -96,7 +98,8 @@ final class Reachability {
                 .onTerminal("not tested: the agent is not running");
     }
 
-    private Finding ofRunning(AgentStatus status) throws IOException, InterruptedException {
+    private Finding ofRunning(AgentService agent) throws IOException, AgentException, InterruptedException {
+        AgentStatus status = agent.status();
         if (Boolean.TRUE.equals(status.duplicateIdentity())) {
             return wrong(
                     DuplicateIdentity.problem(status.name()),
@@ -120,6 +123,10 @@ final class Reachability {
             }
             if (isLocalOnly(listed)) return localOnly(listed.getFirst());
         }
+        if (AgentVersion.CURRENT.equals(status.version())) {
+            Optional<ConnectivityService.Paths> paths = agent.connectivity().testIfClosed();
+            if (paths.isPresent()) return closed(listening, paths.get());
+        }
         PeerEndpoint reached = verify(listed);
         Optional<Finding> isolated = otherIpVersion(listed);
         if (isolated.isPresent()) return isolated.get();
@@ -134,6 +141,32 @@ final class Reachability {
                                 + reached.tcpPort())
                 .onTerminal(
                         "reachable at " + reachable + (reached.isLoopback() ? " (tested from this machine only)" : ""));
+    }
+
+    private Finding closed(String listening, ConnectivityService.Paths paths) {
+        if (!paths.unreachable().isEmpty()) {
+            String found = "no path to " + paths.describeUnreachable();
+            String why = "this machine is behind NAT or a firewall, and cannot connect there either";
+            String advice =
+                    "set \"port-range\" on one side and open or forward that port, or subscribe a machine that both sides can reach";
+            boolean isIsolated = paths.connected() == null && paths.untried() == 0;
+            return isIsolated ? wrong(found, why, advice) : Finding.caution(ABOUT, found, why, advice);
+        }
+        String summary = "behind NAT or a firewall, so it serves by connecting out ("
+                + (paths.connected() == null
+                        ? "not tested: no other agent is online"
+                        : "tested with " + paths.connected())
+                + ")";
+        String found = listening + ", " + summary;
+        if (settings.host().isEmpty() && settings.tcp().forwarded() == 0)
+            return Finding.fine(ABOUT, found).onTerminal(summary);
+        return Finding.caution(
+                        ABOUT,
+                        found,
+                        "the tracker cannot connect to the host or port that the settings advertise",
+                        "check the port forwarding, or remove \"host\" and \"tcp-port\" from "
+                                + invocation.home().configFile())
+                .onTerminal(summary);
     }
 
     /** Has the tracker connect to the first address, or else to the others: the first may be that of a proxy. */
