@@ -253,7 +253,10 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
             case "DELETE sessions" -> signOut(request);
             case "GET peers" -> path.size() == 1 ? peerPage(request) : view(known(last), isSignedIn(request));
             case "PATCH peers" -> update(own(request, last), body);
-            case "PUT peers" -> setExtraAddresses(own(request, path.get(1)), body);
+            case "PUT peers" ->
+                path.getLast().equals("connectivity")
+                        ? Map.of("reachable", true)
+                        : setExtraAddresses(own(request, path.get(1)), body);
             case "DELETE peers" -> deregister(own(request, last));
             case "POST offers" -> offer(signedIn(request), body);
             case "GET offers" -> offerPage(request);

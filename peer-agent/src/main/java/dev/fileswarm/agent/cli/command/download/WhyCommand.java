@@ -9,10 +9,13 @@ import dev.fileswarm.agent.download.job.StoredDownloads;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BoundLines;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.WhyReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
@@ -40,10 +43,29 @@ public final class WhyCommand extends Command {
         List<String> chosen = files.stream().map(surroundings()::absoluteIfPath).toList();
         List<WhyReport> reports = HomeState.read(
                 home(), agent -> agent.downloads().why(chosen), store -> StoredDownloads.why(store, chosen));
-        if (reports.isEmpty()) output().done("no downloads");
+        List<SubscriptionStatus> waiting = chosen.isEmpty() ? waitingSubscriptions() : List.of();
+        if (reports.isEmpty() && waiting.isEmpty()) output().done("no downloads");
         reports.forEach(this::show);
+        waiting.forEach(this::showWaiting);
         output().result(Map.of("count", reports.size()));
         return ExitStatus.OK;
+    }
+
+    /** A subscription has no download to report on until it has the version's index. */
+    private List<SubscriptionStatus> waitingSubscriptions() throws IOException, AgentException, InterruptedException {
+        List<SubscriptionStatus> all =
+                HomeState.read(home(), agent -> agent.subscriptions().list(), _ -> List.of());
+        return all.stream()
+                .filter(status ->
+                        status.wantedVersion() != null && status.progress().state() == SubscriberProgress.State.WAITING)
+                .toList();
+    }
+
+    private void showWaiting(SubscriptionStatus status) {
+        String reason = Objects.requireNonNullElse(status.progress().reason(), "the download is starting");
+        output().event("waiting", Map.of("artifact", status.artifact(), "why", reason));
+        output().line(status.artifact() + ": waiting for v" + status.wantedVersion());
+        output().paragraph("  ", reason);
     }
 
     private void show(WhyReport report) {
