@@ -4,6 +4,7 @@ import dev.fileswarm.agent.model.ChunkLayout;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import org.jspecify.annotations.Nullable;
 
 /** Places files in the body, one after the other in index order. Not thread-safe. */
 final class BodyLayout {
@@ -16,7 +17,7 @@ final class BodyLayout {
     /** Tiny files count as this size, which keeps a pack at about 4,096 files or fewer. */
     private static final long MIN_CUT_BYTES = 512;
 
-    private final MessageDigest sha256 = newSha256();
+    private @Nullable MessageDigest sha256;
     private long endOffset;
     private boolean isPackOpen;
     private boolean startedSegment;
@@ -28,11 +29,16 @@ final class BodyLayout {
 
     /** Places the next file and returns its offset. An empty file changes nothing. */
     long place(byte[] path, int pathLength, long sizeBytes) {
+        return place(sizeBytes, sizeBytes > 0 && sizeBytes < LARGE_FILE_BYTES && endsPack(path, pathLength, sizeBytes));
+    }
+
+    /** The same for a file of which an earlier pass has found out whether it ends its pack. */
+    long place(long sizeBytes, boolean endsPack) {
         boolean isLarge = sizeBytes >= LARGE_FILE_BYTES;
         startedSegment = sizeBytes > 0 && (isLarge || !isPackOpen);
         long offset = startedSegment ? padded(endOffset) : endOffset;
         endOffset = offset + sizeBytes;
-        if (sizeBytes > 0) isPackOpen = !isLarge && !endsPack(path, pathLength, sizeBytes);
+        if (sizeBytes > 0) isPackOpen = !isLarge && !endsPack;
         return offset;
     }
 
@@ -64,6 +70,7 @@ final class BodyLayout {
     }
 
     private boolean endsPack(byte[] path, int pathLength, long sizeBytes) {
+        if (sha256 == null) sha256 = newSha256();
         sha256.update(path, 0, pathLength);
         long draw = Integer.toUnsignedLong(ByteBuffer.wrap(sha256.digest()).getInt());
         return draw < Math.max(sizeBytes, MIN_CUT_BYTES) * CUT_FACTOR;

@@ -7,7 +7,9 @@ import dev.fileswarm.agent.model.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cursor that decodes entries and checks each against its predecessor. That is enough to check the whole structure, because
@@ -19,6 +21,7 @@ final class IndexReader {
     private final IndexHeader header;
     private final IndexInput in;
     private final BodyLayout layout;
+    private final @Nullable BitSet packEnds;
     private final byte[] path;
     private final byte[] root = new byte[Digest.BYTES];
     private byte[] target = {};
@@ -73,7 +76,9 @@ final class IndexReader {
         }
     }
 
-    IndexReader(PositionalFile file, IndexHeader header, Position start, int bufferBytes) {
+    /** @param packEnds the entries after which no pack is open, by number; null to compute that from their paths */
+    IndexReader(PositionalFile file, IndexHeader header, Position start, int bufferBytes, @Nullable BitSet packEnds) {
+        this.packEnds = packEnds;
         this.header = header;
         this.in = new IndexInput(file, start.indexOffset, bufferBytes);
         this.layout = new BodyLayout(start.bodyEnd, start.isPackOpen);
@@ -119,6 +124,10 @@ final class IndexReader {
     /** The body offset after the last file read. */
     long bodyEnd() {
         return layout.endOffset();
+    }
+
+    boolean isPackOpen() {
+        return layout.isPackOpen();
     }
 
     boolean startsSegment() {
@@ -184,7 +193,9 @@ final class IndexReader {
 
     private void readFile() throws IOException {
         sizeBytes = in.readVarint();
-        bodyOffset = layout.place(path, pathLength, sizeBytes);
+        bodyOffset = packEnds == null
+                ? layout.place(path, pathLength, sizeBytes)
+                : layout.place(sizeBytes, packEnds.get(entriesRead));
         if (layout.endOffset() > header.body().sizeBytes()) throw invalid("reaches beyond the end of the body");
         if (sizeBytes > 0) in.readFully(root, 0, Digest.BYTES);
         filesRead++;

@@ -7,13 +7,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A validated index on disk. It holds one open file and at most 4 MiB of checkpoints, however many entries there are.
+ * A validated index on disk. It holds one open file, at most 4 MiB of checkpoints, and one bit for each entry.
  *
  * <p>Thread-safe, and unaffected by interrupts. Read errors after {@link #open} are {@link UncheckedIOException}s.
  */
@@ -24,6 +25,9 @@ public final class TreeIndex implements AutoCloseable {
     private final PositionalFile file;
     private final IndexHeader header;
     private final Checkpoints checkpoints = new Checkpoints();
+
+    /** Filled by the validation, so that later passes need not hash every path again. */
+    private final BitSet packEnds = new BitSet();
 
     private TreeIndex(PositionalFile file) throws IOException {
         TreeLimits.requireIndexSize(file.sizeBytes());
@@ -199,7 +203,7 @@ public final class TreeIndex implements AutoCloseable {
     }
 
     private void validateEntries() throws IOException {
-        IndexReader reader = streamReader();
+        IndexReader reader = new IndexReader(file, header, Position.START, STREAM_BUFFER_BYTES, null);
         long textBytes = 0;
         long fileBytes = 0;
         while (reader.next()) {
@@ -210,6 +214,7 @@ public final class TreeIndex implements AutoCloseable {
                         "its paths have more than " + TreeLimits.MAX_TOTAL_PATH_BYTES + " bytes together");
             }
             checkpoints.offer(reader);
+            if (!reader.isPackOpen()) packEnds.set(reader.entriesRead() - 1);
         }
         if (reader.indexOffset() != file.sizeBytes()) throw new InvalidIndexException("bytes follow its last entry");
         requireEqual("number of files", header.fileCount(), reader.filesRead());
@@ -233,10 +238,10 @@ public final class TreeIndex implements AutoCloseable {
     }
 
     private IndexReader streamReader() {
-        return new IndexReader(file, header, Position.START, STREAM_BUFFER_BYTES);
+        return new IndexReader(file, header, Position.START, STREAM_BUFFER_BYTES, packEnds);
     }
 
     private IndexReader lookupReader(Position start) {
-        return new IndexReader(file, header, start, LOOKUP_BUFFER_BYTES);
+        return new IndexReader(file, header, start, LOOKUP_BUFFER_BYTES, packEnds);
     }
 }

@@ -13,6 +13,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,5 +112,24 @@ class TreeMetadataTest {
 
         assertThat(Files.readSymbolicLink(link)).hasToString(target);
         assertThatThrownBy(() -> SymbolicLinks.create(link, target)).isInstanceOf(FileAlreadyExistsException.class);
+    }
+
+    @Test
+    void identitiesSurviveAnyOrderOfAccess(@TempDir Path own) throws IOException {
+        Path file = own.resolve("identities");
+        Map<Integer, FileIdentity> expected = new HashMap<>();
+        Random random = new Random(1);
+        for (int opening = 0; opening < 20; opening++) {
+            try (FileIdentityTable table = FileIdentityTable.open(file)) {
+                for (int number = 0; number < 600; number++)
+                    assertThat(table.get(number).orElse(null)).isEqualTo(expected.get(number));
+                for (int put = 0; put < 20; put++) {
+                    int number = random.nextInt(500);
+                    expected.put(number, new FileIdentity(number, opening, put, 1));
+                    table.put(number, expected.get(number));
+                    assertThat(table.get(number)).contains(expected.get(number));
+                }
+            }
+        }
     }
 }
