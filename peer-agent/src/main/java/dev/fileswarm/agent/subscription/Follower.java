@@ -223,9 +223,7 @@ final class Follower {
             countReceived(goal, versions.wireBytes());
             if (!left.isEmpty()) return Optional.of(Reasons.missing(left, version.number()));
             if (status.isNewest(goal) && (goal.maySwitch() || fallsBack)) {
-                versions.seal(folder.state()
-                        .find(version.number())
-                        .orElseThrow()); // modes may have changed since it was staged
+                versions.sealBeforeSwitch(version.number());
                 activate(version, goal, activation, folder);
                 if (startsInPause) status.reconsider();
             }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.store.PlainFiles;
 import dev.fileswarm.agent.subscription.FolderRecord.Condition;
 import dev.fileswarm.agent.subscription.FolderRecord.Version;
+import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
@@ -41,6 +42,7 @@ final class KeptVersions {
     private final FollowerStatus status;
     private final Consumer<String> notices;
     private long wireBytes;
+    private long lastSealed;
 
     KeptVersions(
             SubscribedFolder folder,
@@ -175,18 +177,28 @@ final class KeptVersions {
         return left;
     }
 
+    /** Seals a version that was staged in an earlier pass, since the modes of {@code current} may have changed meanwhile. */
+    void sealBeforeSwitch(long number) throws IOException, InterruptedException {
+        if (number != lastSealed) seal(folder.state().find(number).orElseThrow());
+    }
+
     /** Makes the files of a version read-only, and tightens its modes as those of {@code current} have been. */
-    void seal(Version version) throws IOException, InterruptedException {
+    private void seal(Version version) throws IOException, InterruptedException {
         Version former = SubscribedFolder.linkedVersion(folder.path())
                 .flatMap(folder.state()::find)
                 .filter(linked -> linked.number() != version.number() && Files.exists(folder.rootOf(linked)))
                 .orElse(null);
+        Path top = folder.folderOf(version.number());
         if (former != null)
-            Modes.seal(folder.folderOf(version.number()), folder.current().toRealPath());
+            Modes.seal(
+                    top,
+                    FileStatus.of(top, LinkOption.NOFOLLOW_LINKS),
+                    folder.current().toRealPath());
         try (VersionFiles files = store.filesOf(version)) {
             if (files != null)
                 files.seal(former == null ? null : folder.rootOf(former).toRealPath());
         }
+        lastSealed = version.number();
     }
 
     private void requireAllowedSize(ArtifactVersion wanted) throws AgentException {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.subscription;
 
+import dev.fileswarm.agent.tree.FileStatus;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -25,9 +26,12 @@ final class Modes {
     /** Makes folders writable for their owner until it is closed, since a hook may have run {@code chmod -R a-w}. */
     static final class Unlocked implements AutoCloseable {
         private final Map<Path, Integer> modes = new HashMap<>();
+        private @Nullable Path lastFolder;
 
         void parentOf(Path path) throws IOException {
             Path folder = Objects.requireNonNull(path.getParent());
+            if (folder.equals(lastFolder)) return;
+            lastFolder = folder;
             int mode = get(folder, "mode");
             if ((mode & OWNER_WRITE) == 0 && set(folder, "mode", (mode & PERMISSIONS) | OWNER_WRITE))
                 modes.put(folder, mode & PERMISSIONS);
@@ -45,14 +49,19 @@ final class Modes {
      *
      * @param predecessor the real path of what had this name in the former version; null for nothing
      */
-    static void seal(Path path, @Nullable Path predecessor) throws IOException {
-        int mode = get(path, "mode") & PERMISSIONS;
-        boolean isFolder = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
-        int sealed = isFolder ? mode : mode & ~WRITE;
+    static void seal(Path path, FileStatus status, @Nullable Path predecessor) throws IOException {
+        int mode = status.mode() & PERMISSIONS;
+        int sealed = status.kind() == FileStatus.Kind.FOLDER ? mode : mode & ~WRITE;
         if (sealed != mode) set(path, "mode", sealed);
-        if (predecessor == null || !(isFolder ? Files.isDirectory(predecessor) : Files.isRegularFile(predecessor)))
-            return;
-        int tightened = sealed & allowedBy(get(predecessor, "mode"));
+        if (predecessor == null) return;
+        FileStatus former;
+        try {
+            former = FileStatus.of(predecessor, LinkOption.NOFOLLOW_LINKS);
+        } catch (FileSystemException e) {
+            return; // the entry is new
+        }
+        if (former.kind() != status.kind()) return;
+        int tightened = sealed & allowedBy(former.mode());
         // A path that leads through a link is in another place, which the publisher may have chosen.
         if (tightened == sealed || !predecessor.toRealPath().equals(predecessor)) return;
         // The former group's rights must not pass to another group.

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the files of a downloaded version with its index, and works on the unchanged ones. Follows no symbolic link. */
@@ -26,9 +27,9 @@ final class VersionFiles implements AutoCloseable {
         EDITED
     }
 
-    /** Hears of entries in index order. */
+    /** Hears of entries in index order. A missing one has no status. */
     interface Visitor {
-        void visit(TreeEntry entry, Path path, Finding finding) throws IOException;
+        void visit(TreeEntry entry, Path path, Finding finding, @Nullable FileStatus status) throws IOException;
     }
 
     private final TreeIndex index;
@@ -69,7 +70,7 @@ final class VersionFiles implements AutoCloseable {
 
     Changes changes() throws IOException, InterruptedException {
         Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
-        walk((entry, _, finding) -> {
+        walk((entry, _, finding, _) -> {
             if (finding == Finding.MISSING) changes.missing().add(entry);
             if (finding == Finding.EDITED) changes.edited().add(entry);
         });
@@ -82,9 +83,12 @@ final class VersionFiles implements AutoCloseable {
      * @param former the real path of the root of that copy; null for none
      */
     void seal(@Nullable Path former) throws IOException, InterruptedException {
-        walk((entry, path, finding) -> {
+        walk((entry, path, finding, status) -> {
             if (finding != Finding.INTACT || entry instanceof TreeEntry.Link) return;
-            Modes.seal(path, former == null ? null : BodyRange.locate(index, former, entry));
+            Modes.seal(
+                    path,
+                    Objects.requireNonNull(status),
+                    former == null ? null : BodyRange.locate(index, former, entry));
         });
     }
 
@@ -92,7 +96,7 @@ final class VersionFiles implements AutoCloseable {
     void delete() throws IOException, InterruptedException {
         Deque<Path> folders = new ArrayDeque<>();
         try (Modes.Unlocked unlocked = new Modes.Unlocked()) {
-            walk((entry, path, finding) -> {
+            walk((entry, path, finding, _) -> {
                 if (finding != Finding.INTACT) return;
                 unlocked.parentOf(path);
                 if (entry instanceof TreeEntry.Folder) folders.push(path);
@@ -119,21 +123,24 @@ final class VersionFiles implements AutoCloseable {
         String replaced = null;
         for (TreeEntry entry : index.entries()) {
             if (replaced != null && TreePaths.isBelow(entry.path(), replaced)) continue;
-            Finding finding = examine(entry);
+            Path path = locate(entry);
+            FileStatus status = statusOf(path);
+            Finding finding = status == null ? Finding.MISSING : examine(entry, path, status);
             if (finding == Finding.EDITED) replaced = entry.path();
-            visitor.visit(entry, locate(entry), finding);
+            visitor.visit(entry, path, finding, status);
+        }
+    }
+
+    private static @Nullable FileStatus statusOf(Path path) throws IOException {
+        try {
+            return FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
+        } catch (NoSuchFileException e) {
+            return null;
         }
     }
 
     /** A mode is the machine's own business, except that a program must stay executable. */
-    private Finding examine(TreeEntry entry) throws IOException, InterruptedException {
-        Path path = locate(entry);
-        FileStatus status;
-        try {
-            status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
-        } catch (NoSuchFileException e) {
-            return Finding.MISSING;
-        }
+    private Finding examine(TreeEntry entry, Path path, FileStatus status) throws IOException, InterruptedException {
         boolean isIntact = switch (entry) {
             case TreeEntry.Folder _ -> status.kind() == FileStatus.Kind.FOLDER;
             case TreeEntry.Link link ->
@@ -142,7 +149,7 @@ final class VersionFiles implements AutoCloseable {
             case TreeEntry.File file ->
                 status.kind() == FileStatus.Kind.FILE
                         && (status.isExecutable() || !file.isExecutable())
-                        && ((record != null && record.findUnchanged(file).isPresent())
+                        && ((record != null && record.isRecorded(file, status.identity()))
                                 || contents.has(path, status.identity(), file.content()));
         };
         return isIntact ? Finding.INTACT : Finding.EDITED;

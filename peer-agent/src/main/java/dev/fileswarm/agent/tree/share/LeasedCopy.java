@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tree.share;
 
 import dev.fileswarm.agent.delta.BaseContent;
+import dev.fileswarm.agent.tree.FileIdentity;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeId;
@@ -61,6 +62,11 @@ public final class LeasedCopy implements HeldTree {
     @Override
     public Optional<Path> findUnchanged(TreeEntry.File file) {
         return lease.copy().findUnchanged(file);
+    }
+
+    /** Whether a file that has this identity now is unchanged. */
+    public boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {
+        return lease.copy().isRecorded(file, identity);
     }
 
     @Override

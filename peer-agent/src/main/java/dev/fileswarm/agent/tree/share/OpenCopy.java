@@ -93,6 +93,13 @@ final class OpenCopy implements Closeable {
         }
     }
 
+    boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {
+        return identities
+                .get(file.number())
+                .filter(recorded -> recorded.matches(identity))
+                .isPresent();
+    }
+
     byte[] blockHashes(BlockRun run) throws IOException {
         return blockHashes.read(index.body().layout().offsetOf(run) / ChunkLayout.BLOCK_BYTES, run.blockCount());
     }

@@ -38,6 +38,9 @@ final class SharedTree implements ContentSource {
     /** A copy is checked for changes during at most 1 % of the time. */
     private static final int CHECK_PAUSE_FACTOR = 100;
 
+    /** The same share by estimate: about a millisecond for each file. */
+    private static final long FIRST_PAUSE_NANOS_PER_INDEX_BYTE = 25_000;
+
     private final TreeCopy copy;
     private final ContentId body;
     private final CopyFolder folder;
@@ -176,6 +179,12 @@ final class SharedTree implements ContentSource {
     @Override
     public void doubted() {
         isDoubted = true;
+    }
+
+    /** A push or a download has just checked every file. Call this before the tree is served. */
+    void postponeFirstCheck() {
+        nextCheckNanos +=
+                FIRST_PAUSE_NANOS_PER_INDEX_BYTE * metadata.getFirst().content().sizeBytes();
     }
 
     /** Checks the files if that is due, and closes the metadata if no peer has read since the last call. */

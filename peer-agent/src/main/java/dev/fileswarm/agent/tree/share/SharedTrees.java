@@ -91,7 +91,9 @@ public final class SharedTrees implements AutoCloseable {
                     .filter(other -> copy.replaces(other.copy()))
                     .toList();
             copyFolder.save(copy);
-            serve(copy, copyFolder);
+            SharedTree tree = new SharedTree(copy, copyFolder, this::heldChanged);
+            tree.postponeFirstCheck();
+            tree.holds().forEach(library::serve);
         }
         obsolete.forEach(this::remove);
     }

@@ -63,12 +63,12 @@ public final class LinkPlan {
     }
 
     /** Links the kept files into a staged tree whose folders exist. Copies them where the file system refuses a link. */
-    static void apply(TreeIndex index, BitSet kept, Path base, Path content) throws IOException {
+    static void apply(TreeIndex index, BitSet kept, Path base, StagingFolder staging) throws IOException {
         for (TreeEntry.File file : index.files()) {
             if (!kept.get(file.number())) continue;
             Path source = BodyRange.locate(index, base, file);
-            Path staged = BodyRange.locate(index, content, file);
-            Files.deleteIfExists(staged);
+            Path staged = BodyRange.locate(index, staging.content(), file);
+            if (staging.isResumed()) Files.deleteIfExists(staged);
             try {
                 Files.createLink(staged, source);
             } catch (FileSystemException | UnsupportedOperationException e) {

@@ -93,7 +93,7 @@ public final class StagedTree implements PartData {
             Preflight.check(index, written, staging);
             staging.prepare(index, selection, written, heartbeat);
             Path base = untouched.base();
-            if (planned != null && base != null) LinkPlan.apply(index, untouched.kept(), base, staging.content());
+            if (planned != null && base != null) LinkPlan.apply(index, untouched.kept(), base, staging);
             untouched.save(staging.untouched());
             return new StagedTree(staging, target, selection, untouched, index);
         } catch (IOException | RuntimeException e) {
