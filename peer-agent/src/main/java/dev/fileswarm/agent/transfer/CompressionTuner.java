@@ -23,9 +23,15 @@ final class CompressionTuner {
     private static final long MIN_BYTES_PER_TRIAL = 16 << 20;
 
     /** After this time, a trial ends as soon as it is {@link #HOPELESS_FACTOR} times slower than the other way. */
-    private static final long MIN_TRIAL_NANOS = 30_000_000L;
+    private static final long MIN_TRIAL_NANOS = 60_000_000L;
 
     private static final double HOPELESS_FACTOR = 3;
+
+    /** 30 MB/s for all links together. On a slower line, raw blocks win only while the code is cold or the machine is busy. */
+    private static final double SLOW_LINE_BYTES_PER_NANO = 0.03;
+
+    /** What all links together have spent so far: time on compressing, and bytes on the wire. */
+    record Totals(long busyNanos, long wireBytes) {}
 
     private boolean compresses = true;
     private boolean isTrial;
@@ -35,7 +41,7 @@ final class CompressionTuner {
     private long nextTrialNanos;
 
     private long windowStartNanos;
-    private long windowStartBusyNanos;
+    private Totals windowStart = new Totals(0, 0);
     private long windowBytes;
     private long lastSentNanos;
 
@@ -52,36 +58,42 @@ final class CompressionTuner {
      * Counts a frame that is being sent.
      *
      * @param rawBytes its size before compression
-     * @param busyNanos the time that all links together have spent compressing so far
      */
-    void sending(int rawBytes, long busyNanos, long nowNanos) {
+    void sending(int rawBytes, Totals totals, long nowNanos) {
         boolean wasIdle = nowNanos - lastSentNanos >= WINDOW_NANOS;
         lastSentNanos = nowNanos;
         long elapsedNanos = nowNanos - windowStartNanos;
         if (wasIdle) {
             // Frames this rare cost nothing to compress, and a window with a pause in it measures nothing.
-            isTrial = false;
             compresses = true;
-            startWindow(busyNanos, nowNanos);
-        } else if (elapsedNanos >= WINDOW_NANOS || isHopelessTrial(elapsedNanos)) {
-            double load = (double) (busyNanos - windowStartBusyNanos) / elapsedNanos;
-            endWindow((double) windowBytes / elapsedNanos, load, nowNanos);
-            startWindow(busyNanos, nowNanos);
+            isTrial = false;
+            bytesSinceTrial = 0;
+            startWindow(totals, nowNanos);
+        } else if (elapsedNanos >= WINDOW_NANOS || isHopelessTrial(totals, elapsedNanos)) {
+            double load = (double) (totals.busyNanos() - windowStart.busyNanos()) / elapsedNanos;
+            endWindow(goodput(totals, elapsedNanos), load, nowNanos);
+            startWindow(totals, nowNanos);
         }
         windowBytes += rawBytes;
         bytesSinceTrial += rawBytes;
     }
 
-    private boolean isHopelessTrial(long elapsedNanos) {
+    /** In bytes per nanosecond; 0 for raw blocks on a slow line, so that they lose every comparison. */
+    private double goodput(Totals totals, long elapsedNanos) {
+        boolean isSlowLine = totals.wireBytes() - windowStart.wireBytes() < SLOW_LINE_BYTES_PER_NANO * elapsedNanos;
+        return isSlowLine && !compresses ? 0 : (double) windowBytes / elapsedNanos;
+    }
+
+    private boolean isHopelessTrial(Totals totals, long elapsedNanos) {
         double otherBytesPerNano = compresses ? rawBytesPerNano : compressedBytesPerNano;
         return isTrial
                 && elapsedNanos >= MIN_TRIAL_NANOS
-                && HOPELESS_FACTOR * windowBytes < otherBytesPerNano * elapsedNanos;
+                && HOPELESS_FACTOR * goodput(totals, elapsedNanos) < otherBytesPerNano;
     }
 
-    private void startWindow(long busyNanos, long nowNanos) {
+    private void startWindow(Totals totals, long nowNanos) {
         windowStartNanos = nowNanos;
-        windowStartBusyNanos = busyNanos;
+        windowStart = totals;
         windowBytes = 0;
     }
 

@@ -30,6 +30,9 @@ final class LinkCompression {
     /** The time spent compressing, for all links of the process, since they share its processors. */
     private static final AtomicLong BUSY_NANOS = new AtomicLong();
 
+    /** The bytes of blocks that those links have sent, as encoded. */
+    private static final AtomicLong WIRE_BYTES = new AtomicLong();
+
     private final Compression mode;
     private final Clock clock;
 
@@ -109,8 +112,15 @@ final class LinkCompression {
         return encoded;
     }
 
+    static void countSent(int wireBytes) {
+        WIRE_BYTES.addAndGet(wireBytes);
+    }
+
     private synchronized boolean isFaster(Blocks blocks) {
-        tuner.sending(blocks.data().remaining(), BUSY_NANOS.get(), clock.nanos());
+        tuner.sending(
+                blocks.data().remaining(),
+                new CompressionTuner.Totals(BUSY_NANOS.get(), WIRE_BYTES.get()),
+                clock.nanos());
         return tuner.compresses();
     }
 

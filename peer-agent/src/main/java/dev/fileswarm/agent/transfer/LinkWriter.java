@@ -149,6 +149,7 @@ final class LinkWriter {
         BlockEncoder.Encoded encoded = encoder.encode(job, blocks, peerScopes.apply(job.content()));
         link.send(encoded.frame());
         uploads.gate().sent(encoded.dataBytes());
+        LinkCompression.countSent(encoded.dataBytes());
     }
 
     private Outbox.Work next() {

@@ -7,10 +7,11 @@ import org.junit.jupiter.api.Test;
 /** The tuner in virtual time, on a sender that compresses 400 MB/s to a third while its link sends the previous frame. */
 class CompressionTunerTest {
     private static final int FRAME_BYTES = 256 << 10;
-    private static final double COMPRESS_BYTES_PER_SECOND = 400e6;
 
     private final CompressionTuner tuner = new CompressionTuner(0);
     private int shrinkFactor = 3;
+    private double compressBytesPerSecond = 400e6;
+    private long wireBytes;
     private long nowNanos;
     private long busyNanos;
 
@@ -19,8 +20,9 @@ class CompressionTunerTest {
         long startNanos = nowNanos;
         long compressedNanos = 0;
         while (nowNanos - startNanos < 30_000_000_000L) {
-            tuner.sending(FRAME_BYTES, busyNanos, nowNanos);
-            long workNanos = tuner.compresses() ? (long) (FRAME_BYTES * 1e9 / COMPRESS_BYTES_PER_SECOND) : 0;
+            tuner.sending(FRAME_BYTES, new CompressionTuner.Totals(busyNanos, wireBytes), nowNanos);
+            wireBytes += FRAME_BYTES / (tuner.compresses() ? shrinkFactor : 1);
+            long workNanos = tuner.compresses() ? (long) (FRAME_BYTES * 1e9 / compressBytesPerSecond) : 0;
             long wireNanos = (long) (FRAME_BYTES * 1e9 / linkBytesPerSecond / (tuner.compresses() ? shrinkFactor : 1));
             long frameNanos = Math.max(workNanos, wireNanos);
             busyNanos += workNanos;
@@ -44,7 +46,15 @@ class CompressionTunerTest {
     void a_trial_that_is_far_slower_than_deltas_ends_early() {
         shrinkFactor = 40;
 
-        assertThat(compressedShare(12e6)).isBetween(0.99, 0.999);
+        assertThat(compressedShare(12e6)).isBetween(0.985, 0.999);
+    }
+
+    @Test
+    void a_busy_machine_goes_on_compressing_on_a_slow_line_only() {
+        compressBytesPerSecond = 10e6;
+
+        assertThat(compressedShare(12e6)).isGreaterThan(0.98);
+        assertThat(compressedShare(118e6)).isLessThan(0.3);
     }
 
     @Test
