@@ -11,6 +11,7 @@ import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HashesRequest;
 import dev.fileswarm.agent.wire.Hello;
 import dev.fileswarm.agent.wire.LaneOffer;
+import dev.fileswarm.agent.wire.MirrorFrame;
 import dev.fileswarm.agent.wire.PresentGrant;
 import dev.fileswarm.agent.wire.PrivateText;
 import dev.fileswarm.agent.wire.RefuseReason;
@@ -57,6 +58,9 @@ public sealed interface Action {
 
     /** Tell whoever talks privately with the other side. */
     record TellPrivate(PrivateText said) implements Action {}
+
+    /** Pass on a query to this agent as a mirror, or a mirror's answer. */
+    record TellMirror(MirrorFrame frame) implements Action {}
 
     /** Send hashes, then call {@link Session#answered}. */
     record ServeHashes(HashesRequest request) implements Action {}

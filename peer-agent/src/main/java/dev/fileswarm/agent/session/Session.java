@@ -22,6 +22,7 @@ import dev.fileswarm.agent.wire.Hello;
 import dev.fileswarm.agent.wire.LaneEnd;
 import dev.fileswarm.agent.wire.LaneOffer;
 import dev.fileswarm.agent.wire.LaneRequest;
+import dev.fileswarm.agent.wire.MirrorFrame;
 import dev.fileswarm.agent.wire.Ping;
 import dev.fileswarm.agent.wire.Pong;
 import dev.fileswarm.agent.wire.PresentGrant;
@@ -312,6 +313,7 @@ public final class Session {
                 theirRequests.end(cancel.request()) ? List.of(new Action.StopServing(cancel.request())) : List.of();
             case Busy busy -> receivedBusy(busy);
             case Refuse refuse -> receivedRefuse(refuse);
+            case MirrorFrame mirror -> List.of(new Action.TellMirror(mirror));
             case PrivateText said -> {
                 trackPrivate(said);
                 yield List.of(new Action.TellPrivate(said));

@@ -43,6 +43,7 @@ final class Deliveries {
                 case Action.GiveHashes got ->
                     followers.tell(
                             got.content(), follower -> follower.hashes(got.request(), got.first(), got.hashes()));
+                case Action.TellMirror told -> owner.toldMirror(connection, told.frame());
                 case Action.TellPrivate told -> owner.toldPrivately(connection, told.said());
                 case Action.TellUnfollowed told -> owner.unfollowed(connection, told.content(), told.why());
                 case Action.TellBusy told ->

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.transfer;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.Goodbye;
+import dev.fileswarm.agent.wire.MirrorFrame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +33,13 @@ final class Outbox {
     private final ArrayDeque<Frame> frames = new ArrayDeque<>();
     private final ArrayDeque<ServeJob> jobs = new ArrayDeque<>();
     private boolean isClosing;
+    private int mirrorAnswers;
 
     /** @return false if too many are waiting */
     boolean add(Frame frame) {
         if (isClosing) return true;
         frames.add(frame);
+        if (frame instanceof MirrorFrame.Answer && ++mirrorAnswers == MirrorCalls.MAX_OPEN + 1) return false;
         return frames.size() <= MAX_FRAMES;
     }
 
@@ -81,6 +84,7 @@ final class Outbox {
         if (!frames.isEmpty()) {
             List<Frame> all = new ArrayList<>(frames);
             frames.clear();
+            mirrorAnswers = 0;
             return new Work.Frames(all);
         }
         if (!isClosing && news.nanosToDue(nowNanos) == 0) return news.take(nowNanos);

@@ -24,6 +24,7 @@ import dev.fileswarm.agent.wire.Frame;
 import dev.fileswarm.agent.wire.HashesRequest;
 import dev.fileswarm.agent.wire.Hello;
 import dev.fileswarm.agent.wire.LaneOffer;
+import dev.fileswarm.agent.wire.MirrorFrame;
 import dev.fileswarm.agent.wire.PresentGrant;
 import dev.fileswarm.agent.wire.PrivateText;
 import dev.fileswarm.agent.wire.Request;
@@ -84,6 +85,8 @@ final class PeerConnection implements Leading.Led {
 
         /** The other side said something privately. Called by the reader. */
         void toldPrivately(PeerConnection connection, PrivateText said);
+
+        void toldMirror(PeerConnection connection, MirrorFrame frame);
 
         /** The connection has ended, whether it was open or not. Called once. */
         void ended(PeerConnection connection, CloseReason reason, String why);
@@ -298,6 +301,13 @@ final class PeerConnection implements Leading.Led {
     void giveUp(String why) {
         lost(why);
         link.close();
+    }
+
+    void sendMirror(MirrorFrame frame) {
+        run(() -> {
+            idleSinceNanos = clock.nanos();
+            return List.of(new Action.Send(frame));
+        });
     }
 
     /** Sends what is said privately. */

@@ -16,6 +16,7 @@ import dev.fileswarm.agent.transport.PendingLimit;
 import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.Follow;
 import dev.fileswarm.agent.wire.Hello;
+import dev.fileswarm.agent.wire.MirrorFrame;
 import dev.fileswarm.agent.wire.PrivateText;
 import dev.fileswarm.agent.wire.Request;
 import java.security.SecureRandom;
@@ -46,6 +47,7 @@ public final class PeerPool implements AutoCloseable {
     private final Lanes lanes;
     private final SecureRandom random = new SecureRandom();
 
+    private final MirrorCalls mirrorCalls = new MirrorCalls();
     private final UploadLedger ledger;
     private final Leading leading;
     private final ContentSources sources;
@@ -146,6 +148,10 @@ public final class PeerPool implements AutoCloseable {
     /** Whether there are as many links as this peer serves. */
     public boolean isFull() {
         return table.all().size() >= settings.maxLinks();
+    }
+
+    public MirrorCalls mirrorCalls() {
+        return mirrorCalls;
     }
 
     /** All open links. */
@@ -283,6 +289,7 @@ public final class PeerPool implements AutoCloseable {
         @Override
         public Optional<HelloCheck.Rejection> opened(PeerConnection connection) {
             unopened.end(link);
+            mirrorCalls.opened(connection);
             LinkTable.Admission admission = table.admit(connection);
             admission
                     .replaced()
@@ -319,6 +326,11 @@ public final class PeerPool implements AutoCloseable {
         }
 
         @Override
+        public void toldMirror(PeerConnection connection, MirrorFrame frame) {
+            mirrorCalls.received(connection, frame);
+        }
+
+        @Override
         public void toldPrivately(PeerConnection connection, PrivateText said) {
             listener.toldPrivately(connection, said);
         }
@@ -328,6 +340,7 @@ public final class PeerPool implements AutoCloseable {
             unopened.end(link);
             leading.ended(connection);
             table.remove(connection);
+            mirrorCalls.ended(connection);
             connections.remove(connection);
             opening.ended(reason, why);
             if (!wasOpened) {

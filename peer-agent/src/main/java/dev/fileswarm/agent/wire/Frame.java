@@ -14,6 +14,7 @@ public sealed interface Frame
                 Cancel,
                 Busy,
                 Refuse,
+                MirrorFrame,
                 PrivateText,
                 Goodbye,
                 Ping,

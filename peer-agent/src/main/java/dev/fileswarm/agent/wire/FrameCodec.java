@@ -50,6 +50,9 @@ public final class FrameCodec {
             case HaveMore more -> SMALL_FRAME_BYTES + 4 * more.chunks().size();
             case Suggest suggest -> SMALL_FRAME_BYTES + 4 * suggest.chunks().size();
             case Have have -> SMALL_FRAME_BYTES + Math.ceilDiv(have.held().chunkCount(), 8);
+            case MirrorFrame.Query _ -> SMALL_FRAME_BYTES + MirrorFrame.MAX_TEXT_BYTES;
+            case MirrorFrame.Answer answer ->
+                SMALL_FRAME_BYTES + MirrorFrame.MAX_TEXT_BYTES + answer.data().remaining();
             case Hello _ -> MAX_HELLO_BYTES;
             case Refuse _, Goodbye _ -> SMALL_FRAME_BYTES + Refuse.MAX_WHY_BYTES;
             case PresentGrant _ -> SMALL_FRAME_BYTES + Grant.MAX_TEXT_BYTES;

@@ -50,6 +50,9 @@ final class FrameReader {
                         body.number(), RefuseReason.ofCode(body.u8("reason")), body.text("why", Refuse.MAX_WHY_BYTES));
             case PRIVATE_TEXT -> privateText();
             case GOODBYE -> new Goodbye(CloseReason.ofCode(body.u8("reason")), body.text("why", Goodbye.MAX_WHY_BYTES));
+            case MIRROR_QUERY -> new MirrorFrame.Query(body.number(), body.text("text", MirrorFrame.MAX_TEXT_BYTES));
+            case MIRROR_ANSWER ->
+                new MirrorFrame.Answer(body.number(), body.text("text", MirrorFrame.MAX_TEXT_BYTES), body.rest());
             case PING -> new Ping(body.u64("value"));
             case PONG -> new Pong(body.u64("value"));
             case LANE_OFFER ->

@@ -23,6 +23,8 @@ enum FrameType {
     LANE_OFFER(0x10, 1 + 4 + 2 + LaneOffer.RANDOM_BYTES),
     LANE_END(0x11, 1 + 4),
     LANE_REQUEST(0x12, 1 + 4 + FrameType.CONTENT + 4 + 4 + 4),
+    MIRROR_QUERY(0x88, 1 + 4 + 2, 1 + 4 + 2 + MirrorFrame.MAX_TEXT_BYTES),
+    MIRROR_ANSWER(0x89, 1 + 4 + 2, 1 + 4 + 2 + MirrorFrame.MAX_TEXT_BYTES + MirrorFrame.MAX_DATA_BYTES),
     SUGGEST(0x80, 1 + FrameType.CONTENT + 2, 1 + FrameType.CONTENT + 2 + 4 * Suggest.MAX_CHUNKS),
     ACCEPT_COMPRESSION(0x81, 1 + 1),
     COMPRESSED_BLOCKS(0x82, 1 + 12 + 1, 1 + 12 + Blocks.MAX_DATA_BYTES - 1),

@@ -80,6 +80,15 @@ final class FrameWriter {
                         .putInt(said.number());
                 text(said.text());
             }
+            case MirrorFrame.Query query -> {
+                type(FrameType.MIRROR_QUERY).out.putInt(query.number());
+                text(query.text());
+            }
+            case MirrorFrame.Answer answer -> {
+                type(FrameType.MIRROR_ANSWER).out.putInt(answer.number());
+                text(answer.text());
+                out.put(answer.data().duplicate());
+            }
             case Goodbye goodbye -> {
                 type(FrameType.GOODBYE).out.put((byte) goodbye.reason().code());
                 text(goodbye.why());

@@ -378,6 +378,7 @@ public final class SimulatedEnd implements Leading.Led {
                     tell(told.content(), follower -> follower.refused(told.request(), told.reason(), told.why()));
                 case Action.Close close -> end(close);
                 case Action.TellPrivate _,
+                        Action.TellMirror _,
                         Action.TakeLaneOffer _,
                         Action.EndLane _,
                         Action.TakeCompression _,

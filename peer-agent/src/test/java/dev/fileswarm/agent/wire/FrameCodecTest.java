@@ -59,6 +59,7 @@ class FrameCodecTest {
             in.putInt(0, cut - FrameCodec.LENGTH_BYTES);
             String name = decodedOrWireError(in);
             if (!(vector.frame() instanceof Blocks
+                    || vector.frame() instanceof MirrorFrame.Answer
                     || vector.frame() instanceof CompressedBlocks
                     || vector.frame() instanceof DeltaBlocks))
                 assertThat(name).as("cut at %d", cut).isEqualTo("error");

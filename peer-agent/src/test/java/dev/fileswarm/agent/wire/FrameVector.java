@@ -150,6 +150,11 @@ record FrameVector(String name, Frame frame, byte[] bytes) {
             vector("PRIVATE_TEXT text", PrivateText.text(1, "hé"), "0000000b0c0100000001000368c3a9"),
             vector("PRIVATE_TEXT taken", PrivateText.taken(2), "000000080c02000000020000"),
             vector("PRIVATE_TEXT close", PrivateText.close("bye"), "0000000b0c03000000000003627965"),
+            vector("MIRROR_QUERY", new MirrorFrame.Query(9, "{}"), "00000009880000000900027b7d"),
+            vector(
+                    "MIRROR_ANSWER",
+                    new MirrorFrame.Answer(9, "{}", ByteBuffer.wrap(filled(0xAB, 3))),
+                    "0000000c890000000900027b7dababab"),
             vector("GOODBYE", new Goodbye(CloseReason.TIMED_OUT, "über"), "000000090d080005c3bc626572"),
             vector("PING", new Ping(0x0102030405060708L), "000000090e0102030405060708"),
             vector("PONG", new Pong(-1), "000000090fffffffffffffffff"),
