@@ -49,6 +49,8 @@ tags:
 - description: "Invitations, members, bans and the audit log. The operator token is\
     \ in the tracker's data folder."
   name: operator
+- description: What members have mirrored from the Hugging Face hub.
+  name: mirrors
 paths:
   /api/v1/announcements:
     post:
@@ -7169,6 +7171,322 @@ paths:
       summary: Acknowledge messages
       tags:
       - messages
+  /api/v1/mirror-records:
+    get:
+      description: "By repository, name and mirror. Any member can publish records,\
+        \ and the tracker does not check their signatures."
+      operationId: listMirrorRecords
+      parameters:
+      - in: query
+        name: kind
+        required: false
+        schema:
+          type: string
+          default: file
+          pattern: ^(patterns|revision|listing|file)$
+      - description: "Such as hf://org/repo, in lower case."
+        in: query
+        name: repository
+        required: false
+        schema:
+          type: string
+          pattern: "^[^\\x00-\\x20]{1,255}$"
+      - in: query
+        name: name
+        required: false
+        schema:
+          type: string
+          pattern: "^[^\\x00-\\x20]{1,255}$"
+      - in: query
+        name: mirror
+        required: false
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - description: The 'next' of the previous page.
+        in: query
+        name: after
+        required: false
+        schema:
+          type: string
+          maxLength: 2048
+          pattern: "^[A-Za-z0-9_-]+$"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 1000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageMirrorRecord"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: List the mirrors' records of one kind
+      tags:
+      - mirrors
+    post:
+      description: "A record replaces an older one of the same kind, repository and\
+        \ name. Beyond its quota, the caller's oldest records are dropped. docs/internals/mirror.md\
+        \ specifies the records."
+      operationId: publishMirrorRecords
+      requestBody:
+        content:
+          application/json:
+            examples:
+              form:
+                summary: Template (replace the key and the signature)
+                value:
+                  items:
+                  - discardedAt: 0
+                    key: 11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo
+                    kind: patterns
+                    name: '*'
+                    path: ""
+                    repository: '*'
+                    signature: AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
+                    time: 1790000000000
+                    value: hf://Qwen/*
+            schema:
+              $ref: "#/components/schemas/MirrorRecordsRequest"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                bad-content-id:
+                  $ref: "#/components/examples/bad-content-id"
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `bad-content-id`: Invalid content id."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Publish records as a mirror
+      tags:
+      - mirrors
   /api/v1/offers:
     delete:
       description: Withdraws one of your offers. The operator can withdraw any offer
@@ -12859,6 +13177,59 @@ components:
       required:
       - text
       - to
+    MirrorRecord:
+      type: object
+      properties:
+        completeCopies:
+          type: integer
+          format: int32
+          description: Online machines that hold the whole file; 0 for other kinds.
+        discardedAt:
+          type: integer
+          format: int64
+        key:
+          type: string
+        kind:
+          type: string
+        mirror:
+          type: string
+        name:
+          type: string
+        path:
+          type: string
+        repository:
+          type: string
+        signature:
+          type: string
+        time:
+          type: integer
+          format: int64
+        value:
+          type: string
+      required:
+      - completeCopies
+      - discardedAt
+      - key
+      - kind
+      - mirror
+      - name
+      - path
+      - repository
+      - signature
+      - time
+      - value
+    MirrorRecordsRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/NewMirrorRecord"
+          maxItems: 100
+          minItems: 1
+      required:
+      - items
     Move:
       type: object
       description: "A signed move of a tag, and how its rollout ended."
@@ -12983,6 +13354,56 @@ components:
       required:
       - earlierAgents
       - reused
+    NewMirrorRecord:
+      type: object
+      properties:
+        discardedAt:
+          type: integer
+          format: int64
+          maximum: 253402300799999
+          minimum: 0
+        key:
+          type: string
+          description: The caller's public key.
+          maxLength: 43
+          minLength: 0
+        kind:
+          type: string
+          pattern: patterns|revision|listing|file
+        name:
+          type: string
+          pattern: "[^\\x00-\\x20]{1,255}"
+        path:
+          type: string
+          maxLength: 4096
+          minLength: 0
+          pattern: "[^\\x00-\\x1f]*"
+        repository:
+          type: string
+          pattern: "[!-~]{1,255}"
+        signature:
+          type: string
+          pattern: "[A-Za-z0-9_-]{86}"
+        time:
+          type: integer
+          format: int64
+          maximum: 253402300799999
+          minimum: 0
+        value:
+          type: string
+          maxLength: 16384
+          minLength: 0
+          pattern: "[ -~]*"
+      required:
+      - discardedAt
+      - key
+      - kind
+      - name
+      - path
+      - repository
+      - signature
+      - time
+      - value
     NewOffer:
       type: object
       additionalProperties: false
@@ -13268,6 +13689,22 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Message"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
+    PageMirrorRecord:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/MirrorRecord"
         next:
           type:
           - string

@@ -16,6 +16,7 @@ import { JoinView } from './join.js';
 import { MEMBER_SECTIONS } from './member-parts.js';
 import { MemberView } from './member.js';
 import { MembersView } from './members.js';
+import { MirroredRepositoryView, MirrorsView } from './mirrors.js';
 import { OverviewView } from './overview.js';
 import { RolloutView } from './rollout.js';
 import { RolloutsView } from './rollouts.js';
@@ -29,6 +30,7 @@ const SECTIONS = [
   { label: 'Rollouts', icon: 'rollout', path: 'rollouts' },
   { label: 'Artifacts', icon: 'package', path: 'artifacts' },
   { label: 'Files', icon: 'file', path: 'files' },
+  { label: 'Mirrors', icon: 'download', path: 'mirrors' },
   { label: 'Members', icon: 'people', path: 'members' },
   { label: 'Audit', icon: 'clock', path: 'audit' },
 ];
@@ -91,6 +93,10 @@ function view(path) {
       return html`<${ArtifactView} owner=${owner} name=${name} />`;
     case 'files/0':
       return html`<${FilesView} />`;
+    case 'mirrors/0':
+      return html`<${MirrorsView} />`;
+    case 'mirrors/2':
+      return html`<${MirroredRepositoryView} mirror=${owner} repository=${name} />`;
     case 'members/0':
       return html`<${MembersView} />`;
     case 'members/1':

@@ -24,6 +24,7 @@ enum RouteExposure {
 
     /** Knows nothing of artifacts. Those that read are called anyway, with the private content id where they take one. */
     UNRELATED("""
+            publishMirrorRecords listMirrorRecords
             announce listBans unbanPeer banPeer listBlocks unblock block broadcast createChallenge listContents getContent
             joinFetchers listHolders introduce listMessages sendMessage acknowledgeMessages withdrawOffer listOffers getOverview
             listPeers registerPeer deregisterPeer getPeer updateAddresses setExtraAddresses heartbeat signIn signOut getTracker

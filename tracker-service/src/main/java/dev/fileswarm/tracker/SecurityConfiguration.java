@@ -52,6 +52,7 @@ class SecurityConfiguration {
         API + "/contents/**",
         API + "/artifacts",
         API + "/artifacts/**",
+        API + "/mirror-records",
         API + "/subscriptions",
         API + "/rollouts",
         API + "/rollouts/**"

@@ -168,6 +168,31 @@ final class Examples {
                                         "live",
                                         "liveVersion",
                                         2)))));
+            case "publishMirrorRecords" ->
+                List.of(new Body(
+                        "form",
+                        "Template (replace the key and the signature)",
+                        Map.of(
+                                "items",
+                                List.of(Map.of(
+                                        "kind",
+                                        "patterns",
+                                        "repository",
+                                        "*",
+                                        "name",
+                                        "*",
+                                        "value",
+                                        "hf://Qwen/*",
+                                        "path",
+                                        "",
+                                        "discardedAt",
+                                        0,
+                                        "time",
+                                        1_790_000_000_000L,
+                                        "key",
+                                        KEY,
+                                        "signature",
+                                        SIGNATURE_OF_NOBODY)))));
             case "proveWriterKey" ->
                 List.of(new Body(
                         "form",
@@ -203,7 +228,12 @@ final class Examples {
     private static String name(String operationId) {
         return switch (operationId) {
             // Swagger UI fills in every example, and a leftover name would filter out what the other parameters select.
-            case "withdrawOffer", "listOffers", "listArtifacts", "listSubscriptions", "listRollouts" -> null;
+            case "withdrawOffer",
+                    "listOffers",
+                    "listArtifacts",
+                    "listSubscriptions",
+                    "listRollouts",
+                    "listMirrorRecords" -> null;
             case "getPeer", "heartbeat", "deregisterPeer" -> "ben";
             default -> NAME;
         };

@@ -10,6 +10,8 @@ public enum Quota {
     TAGS_PER_ARTIFACT(100),
     SUBSCRIPTIONS_PER_PEER(1_000),
     GROUPS_PER_PEER(100),
+    /** A mirror's older records are dropped. */
+    MIRROR_RECORDS_PER_PEER(20_000),
     /** Older entries of the audit log are dropped. */
     AUDIT_ENTRIES_PER_ACTION(5_000),
 

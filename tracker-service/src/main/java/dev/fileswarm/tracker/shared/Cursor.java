@@ -23,6 +23,7 @@ public enum Cursor {
     ARTIFACTS,
     VERSIONS,
     TAGS,
+    MIRROR_RECORDS,
     SUBSCRIPTIONS,
     ASSIGNMENTS,
     ROLLOUTS,

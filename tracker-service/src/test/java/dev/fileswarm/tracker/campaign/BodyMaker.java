@@ -4,6 +4,7 @@ import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
 import dev.fileswarm.tracker.contract.ContractCheck;
+import dev.fileswarm.tracker.mirror.MirrorRecordsTest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +34,8 @@ final class BodyMaker {
                 return TestVersion.of(caller, World.ARTIFACT, 1 + random.nextInt(1_000))
                         .request();
             if (operation.id().equals("proveWriterKey")) return TestWriters.proof(caller, caller.withOtherKey());
+            if (operation.id().equals("publishMirrorRecords"))
+                return MirrorRecordsTest.request(caller, "file", "oid", random.nextInt(1_000));
             if (operation.id().equals("setReaders")) return Map.of("readers", List.of("@gpu", caller.name()));
             if (operation.id().equals("moveTag")) return signedMove(caller);
             if (operation.id().equals("setWriters"))

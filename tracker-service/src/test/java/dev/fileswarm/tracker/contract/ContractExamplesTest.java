@@ -63,6 +63,8 @@ class ContractExamplesTest {
             new Step("moveTag", "ann", 403),
             new Step("setWriters", "ann", 403),
             new Step("proveWriterKey", "ann", 403),
+            new Step("publishMirrorRecords", "ann", 400),
+            new Step("listMirrorRecords", "ben", 200),
             new Step("getNameReuse", "ann", 200),
             new Step("getWriters", "stranger", 404),
             new Step("replaceSubscriptions", "ben", 204, 204),

@@ -14,6 +14,7 @@ import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
+import dev.fileswarm.tracker.mirror.MirrorRecordsTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -139,6 +140,10 @@ class QueriesTest {
     }
 
     private static void publish(TestPeer peer) {
+        peer.api()
+                .post(MirrorRecordsTest.PATH, MirrorRecordsTest.request(peer, "file", "oid", 1))
+                .is(204);
+        peer.api().get(MirrorRecordsTest.PATH).is(200);
         TestVersion.of(peer, "big model", 1).publish().is(201);
         TestVersion second = TestVersion.of(peer, "big model", 2);
         second.publish().is(201);

@@ -1,0 +1,13 @@
+package dev.fileswarm.tracker.mirror;
+
+import dev.fileswarm.tracker.OnGivenStore;
+import dev.fileswarm.tracker.TestTracker;
+
+/** The same tests on MongoDB or FerretDB. */
+@OnGivenStore
+class MirrorRecordsOnGivenStoreTest extends MirrorRecordsTest {
+    @Override
+    TestTracker tracker() {
+        return TestTracker.sharedOnGivenStore();
+    }
+}
