@@ -35,6 +35,10 @@ def main(owner: str, commit: str) -> None:
     show_error("left out", lambda: hf_hub_download("part", "onnx/a b.bin", revision=commit))
     print("cached as missing:", try_to_load_from_cache("part", "onnx/a b.bin", revision=commit) is not None)
 
+    show("mirrored model", snapshot_download("lab/model"))
+    show("mirrored data set", snapshot_download("lab/set", repo_type="dataset"))
+    show_error("gated", lambda: snapshot_download("lab/gated"))
+
     show_error("repository", lambda: snapshot_download("org/missing"))
     show_error("revision", lambda: snapshot_download("part", revision="refs/pr/1"))
 

@@ -140,11 +140,9 @@ class BatchRolloutTest {
                             "--into",
                             folder.resolve("hub-" + node).toString())
                     .expect(0);
-        try (OneCommitHub hub = new OneCommitHub(Map.of("config.json", "{}"))) {
-            Fileswarm importer = network.home("anna")
-                    .with("HF_ENDPOINT", hub.url())
-                    .with("no_proxy", "*")
-                    .with("HF_TOKEN", "");
+        try (StandInHub hub = new StandInHub()) {
+            hub.add("org/m", Map.of("config.json", StandInHub.bytes("{}")));
+            Fileswarm importer = hub.usedBy(network.home("anna"));
 
             assertThat(importer.run(
                                     "import",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Real releases of huggingface_hub download from a second agent's gateway, after the stand-in for the hub has stopped. */
+/** Real releases of huggingface_hub download from a second agent's gateway, which does not know the stand-in for the hub. */
 @ExtendWith(SharedTracker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HuggingFaceTest {
@@ -26,6 +26,7 @@ class HuggingFaceTest {
     private static final String OWNER = "hf-importer";
 
     private Network network;
+    private StandInHub hub;
     private String endpoint;
     private String token;
 
@@ -33,14 +34,17 @@ class HuggingFaceTest {
     void publish(Tracker tracker, @TempDir Path folder) throws Exception {
         if (RELEASES.stream().noneMatch(HuggingFaceTest::isInstalled)) return;
         network = Network.join(tracker, folder);
-        network.peer(OWNER);
-        Fileswarm owner = network.home(OWNER);
-        try (OneCommitHub hub = new OneCommitHub(Map.of("config.json", "{}", "onnx/a b.bin", "weights"))) {
-            Fileswarm importer =
-                    owner.with("HF_ENDPOINT", hub.url()).with("no_proxy", "*").with("HF_TOKEN", "");
-            importer.run("import", "hf://datasets/org/set").expect(0);
-            importer.run("import", "hf://part", "--include", "*.json").expect(0);
+        hub = new StandInHub();
+        for (String name : List.of("datasets/org/set", "part", "lab/model", "datasets/lab/set")) {
+            hub.add(name, Map.of("config.json", StandInHub.bytes("{}"), "onnx/a b.bin", StandInHub.bytes("weights")));
         }
+        hub.add("lab/gated", Map.of()).info.put("gated", "auto");
+        Fileswarm owner = hub.usedBy(network.home(OWNER));
+        owner.run("register", OWNER).expect(0);
+        owner.start("gateway", "--port=0", "--mirror=hf://lab/*", "--mirror=hf://datasets/lab/*")
+                .await("is online at ");
+        owner.run("import", "hf://datasets/org/set").expect(0);
+        owner.run("import", "hf://part", "--include", "*.json").expect(0);
         Path source = network.folder("source");
         for (String weights : List.of("one", "two")) {
             Files.writeString(source.resolve("weights"), weights);
@@ -60,27 +64,31 @@ class HuggingFaceTest {
     @AfterAll
     void stop() {
         if (network != null) network.close();
+        if (hub != null) hub.close();
     }
 
     @ParameterizedTest
     @FieldSource("RELEASES")
-    void snapshot_download_loads_pushed_and_imported_repositories(String release, @TempDir Path home)
+    void snapshot_download_loads_pushed_imported_and_mirrored_repositories(String release, @TempDir Path home)
             throws IOException {
         Path script = Path.of("src/test/resources/hub_client.py");
 
-        String output = run(release, home, "python", script.toString(), OWNER, OneCommitHub.COMMIT);
+        String output = run(release, home, "python", script.toString(), OWNER, StandInHub.COMMIT);
 
         assertThat(output.lines())
                 .contains(
                         "latest: weights=two",
                         "v1: weights=one",
                         "tags: ['latest']",
-                        "data set at " + OneCommitHub.COMMIT + ": config.json={}, onnx/a b.bin=weights",
+                        "data set at " + StandInHub.COMMIT + ": config.json={}, onnx/a b.bin=weights",
                         "part: config.json={}",
-                        "part at " + OneCommitHub.COMMIT + ": config.json={}",
+                        "part at " + StandInHub.COMMIT + ": config.json={}",
+                        "mirrored model: config.json={}, onnx/a b.bin=weights",
+                        "mirrored data set: config.json={}, onnx/a b.bin=weights",
                         "cached as missing: False");
         assertThat(output)
-                .containsPattern("left out: \\w*EntryNotFoundError .*fileswarm import hf://part@" + OneCommitHub.COMMIT)
+                .containsPattern("left out: \\w*EntryNotFoundError .*fileswarm import hf://part@" + StandInHub.COMMIT)
+                .containsPattern("gated: GatedRepoError .*fileswarm import hf://lab/gated")
                 .containsPattern("repository: RepositoryNotFoundError .*fileswarm import hf://org/missing")
                 .containsPattern("revision: RevisionNotFoundError .*fileswarm import hf://part@refs/pr/1");
     }

@@ -85,9 +85,9 @@ class PrivateTransfersTest {
 
     @Test
     void an_import_that_becomes_private_gets_a_new_version_and_a_warning() throws Exception {
-        try (OneCommitHub hub = new OneCommitHub(Map.of("config.json", "{}"))) {
-            Fileswarm importer =
-                    anna.with("HF_ENDPOINT", hub.url()).with("no_proxy", "*").with("HF_TOKEN", "");
+        try (StandInHub hub = new StandInHub()) {
+            hub.add("org/gated", Map.of("config.json", StandInHub.bytes("{}")));
+            Fileswarm importer = hub.usedBy(anna);
             importer.run("import", "hf://org/gated").expect(0);
 
             Fileswarm.Result again = importer.run("import", "hf://org/gated", "--readers", "@lab")

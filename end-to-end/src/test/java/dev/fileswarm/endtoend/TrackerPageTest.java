@@ -3,6 +3,8 @@ package dev.fileswarm.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,6 +97,26 @@ class TrackerPageTest {
         browser.click("button", "Sign out");
         browser.awaitGone(ROW + " button", "");
         assertThat(browser.run("return sessionStorage.length")).isEqualTo(0L);
+    }
+
+    @Test
+    void mirrored_repositories_are_listed_with_their_files_and_copies() throws IOException {
+        try (StandInHub hub = new StandInHub()) {
+            hub.add("org/model", Map.of("<b>.bin", new byte[2_048]));
+            String started = hub.usedBy(ann)
+                    .run("gateway", "--port=0", "--mirror=hf://org/*")
+                    .expect(0)
+                    .out();
+            String gateway = started.replaceAll("(?s).*gateway is at (\\S+).*", "$1");
+            RestPeer.fetch(HttpRequest.newBuilder(URI.create(gateway + "org/model/resolve/main/%3Cb%3E.bin")));
+        }
+
+        open("mirrors");
+        browser.await(".card", "ann allows hf://org/*");
+        browser.await(ROW, "One copy");
+        browser.assertPresentable("mirrors");
+        browser.click(ROW + " a", "hf://org/model");
+        assertThat(browser.await(ROW, "<b>.bin").getText()).contains("2.0 KiB");
     }
 
     @Test

@@ -152,6 +152,7 @@ class ArchitectureTest {
                             "gateway",
                             "gateway.cache",
                             "gateway.hub",
+                            "mirror",
                             "service",
                             "people",
                             "offer",
@@ -186,6 +187,19 @@ class ArchitectureTest {
                             "store",
                             "tracker",
                             "model")),
+            Map.entry(
+                    "mirror",
+                    Set.of(
+                            "artifact",
+                            "gateway.cache",
+                            "hub",
+                            "hash",
+                            "service",
+                            "store",
+                            "tracker",
+                            "transfer",
+                            "wire",
+                            "model")),
             Map.entry("metrics", Set.of("service", "subscription")),
             Map.entry(
                     "gateway.cache",
@@ -200,7 +214,18 @@ class ArchitectureTest {
                             "model",
                             "time")),
             Map.entry(
-                    "gateway.hub", Set.of("gateway", "hub", "artifact", "tree", "service", "tracker", "model", "time")),
+                    "gateway.hub",
+                    Set.of(
+                            "gateway",
+                            "gateway.cache",
+                            "mirror",
+                            "hub",
+                            "artifact",
+                            "tree",
+                            "service",
+                            "tracker",
+                            "model",
+                            "time")),
             Map.entry(
                     "gateway",
                     Set.of("tree.share", "gateway.cache", "artifact", "tree", "service", "store", "tracker", "model")),
@@ -229,6 +254,7 @@ class ArchitectureTest {
                     Set.of(
                             "artifact",
                             "gateway",
+                            "hub",
                             "cli.home",
                             "cli.output",
                             "cli.values",

@@ -58,6 +58,7 @@ public final class Artifacts {
     private final Resolver resolver;
     private final Grants grants;
     private final Readers readers;
+    private final MirrorSignatures mirrorSignatures;
 
     /** @param trackerId the cluster's id, which every signature covers */
     public Artifacts(
@@ -87,6 +88,11 @@ public final class Artifacts {
         this.resolver = new Resolver(client, phases, verifiers, keys, history);
         this.grants = grants;
         this.readers = new Readers(tracker, self, grants);
+        this.mirrorSignatures = new MirrorSignatures(signatures, keys, signer);
+    }
+
+    public MirrorSignatures mirrorSignatures() {
+        return mirrorSignatures;
     }
 
     public Readers readers() {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.artifact;
 import dev.fileswarm.agent.model.ArtifactName;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
@@ -32,6 +33,10 @@ final class Signatures {
         return list.withSignature(encode(signer.sign(payload(list))));
     }
 
+    MirrorRecord sign(PeerName mirror, MirrorRecord record, Signer signer) {
+        return record.withSignature(signer.key(), encode(signer.sign(payload(mirror, record))));
+    }
+
     /** The proof that the member with this key holds the writer key. */
     String prove(WriterKey writer, PeerKey member) {
         return encode(writer.sign(new Payload("fileswarm-writer-key/1")
@@ -51,6 +56,29 @@ final class Signatures {
 
     boolean isValid(SignedWriters list, PeerKey key) {
         return verifies(key, payload(list), list.signature());
+    }
+
+    /** Checks a record against the key that it names. */
+    boolean isValid(PeerName mirror, MirrorRecord record) {
+        try {
+            return verifies(PeerKey.parse(record.key()), payload(mirror, record), record.signature());
+        } catch (IllegalArgumentException notAKey) {
+            return false;
+        }
+    }
+
+    byte[] payload(PeerName mirror, MirrorRecord record) {
+        return new Payload("fileswarm-mirror/1")
+                .field("cluster", trackerId)
+                .field("mirror", mirror.lowerCase())
+                .field("kind", record.kind())
+                .field("repository", record.repository())
+                .field("name", record.name())
+                .field("value", record.value())
+                .field("path", record.path())
+                .field("discarded-at", record.discardedAt())
+                .field("time", record.time())
+                .finish(Map.of());
     }
 
     byte[] payload(SignedVersion version) {

@@ -102,7 +102,13 @@ record DownloadServices(
         artifacts.grants().onChange(_ -> subscriptions.on(new FeedEvent.ReadersChanged()));
 
         Gateways.Parts parts = new Gateways.Parts(
-                network.tracker(), network.people(), artifacts, storage.library(), indexCache, transfers);
+                network.tracker(),
+                network.people(),
+                artifacts,
+                storage.library(),
+                indexCache,
+                transfers,
+                network.pool());
         return new DownloadServices(jobs, streams, trees, subscriptions, opened.add(new Gateways(settings, parts)));
     }
 }

@@ -17,6 +17,8 @@ import dev.fileswarm.agent.gateway.ServedArtifacts;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubRoutes;
 import dev.fileswarm.agent.library.Library;
+import dev.fileswarm.agent.mirror.Mirrors;
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.GatewayService;
@@ -25,6 +27,7 @@ import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.SignedLink;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.transfer.PeerPool;
 import dev.fileswarm.agent.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.tree.share.IndexCache;
 import java.io.IOException;
@@ -46,10 +49,16 @@ public final class Gateways implements GatewayService, AutoCloseable {
             Artifacts artifacts,
             Library library,
             IndexCache indexes,
-            Transfers transfers) {}
+            Transfers transfers,
+            PeerPool pool) {}
 
     private record Running(
-            GatewaySettings settings, Address address, Links links, ContentReader reader, GatewayServer server) {}
+            GatewaySettings settings,
+            Address address,
+            Links links,
+            ContentReader reader,
+            HubRoutes hub,
+            GatewayServer server) {}
 
     private final AgentSettings agent;
     private final Parts parts;
@@ -102,6 +111,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             ContentReader reader = opened.add(new ContentReader(
                     folder.cache(),
                     scratch,
+                    folder.incoming(),
                     settings.cacheBytes(),
                     settings.bounds().sources(),
                     swarm));
@@ -110,21 +120,28 @@ public final class Gateways implements GatewayService, AutoCloseable {
             ArtifactReader artifacts = new ArtifactReader(served, reader, parts.indexes());
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
-            List<Route> routes = List.of(
-                    new FilesRoute(offers, reader, times),
-                    new ArtifactsRoute(artifacts, times),
-                    new HubRoutes(artifacts, settings.trusted(), times));
+            List<PeerName> trusted = settings.trustedBy(agent.name());
+            Mirrors mirrors =
+                    opened.add(new Mirrors(mirrorParts(reader), folder.mirrorRecords(), trusted, settings.mirror()));
+            HubRoutes hub = new HubRoutes(artifacts, trusted, mirrors, times);
+            List<Route> routes =
+                    List.of(new FilesRoute(offers, reader, times), new ArtifactsRoute(artifacts, times), hub);
             GatewayServer server = opened.add(GatewayServer.start(settings, token, routes));
             int port = server.port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
             Links links = new Links(
                     url, settings.url() == null && settings.bind().isLoopbackAddress(), token, offers, served);
             Address address = new Address(url, port, folder.tokenFile());
-            running = new Running(settings, address, links, reader, server);
+            running = new Running(settings, address, links, reader, hub, server);
             return address;
         } finally {
             if (!isRunning()) close();
         }
+    }
+
+    private Mirrors.Parts mirrorParts(ContentReader reader) {
+        return new Mirrors.Parts(
+                agent.name(), parts.tracker(), parts.pool(), parts.artifacts().mirrorSignatures(), reader);
     }
 
     /** For the wildcard address, names the host that the agent advertises, else the machine's first address. */
@@ -145,7 +162,8 @@ public final class Gateways implements GatewayService, AutoCloseable {
 
     Optional<GatewayUsage> usage() {
         return Optional.ofNullable(running)
-                .map(gateway -> gateway.reader().usage(gateway.server().requests()));
+                .map(gateway -> gateway.reader()
+                        .usage(gateway.server().requests(), gateway.hub().misses()));
     }
 
     long cacheBytes() {

@@ -217,7 +217,7 @@ public final class Exchange {
         write(ByteBuffer.allocate(0));
     }
 
-    boolean isCommitted() {
+    public boolean isCommitted() {
         return response.isCommitted();
     }
 

@@ -32,8 +32,9 @@ public record FilesRoute(OfferedFiles offers, ContentReader reader, Modification
         OfferedFiles.File file = offers.find(path.get(1));
         String name = path.size() == 3 ? path.get(2) : file.name();
         Instant modified = times.of(PREFIX + "/" + path.get(1), file.content().toString());
-        new ServedFile(name, file.content(), modified, ScopedContent.ofPublic(file.content()), 0)
-                .send(exchange, reader);
+        ScopedContent content = ScopedContent.ofPublic(file.content());
+        new ServedFile(name, file.content(), modified)
+                .send(exchange, (offset, length, sink) -> reader.copy(content, offset, length, sink));
         return true;
     }
 

@@ -64,6 +64,14 @@ public final class GatewayFolder {
         return created("cache");
     }
 
+    public Path incoming() {
+        return path.resolve("incoming");
+    }
+
+    public Path mirrorRecords() {
+        return path.resolve("mirrors");
+    }
+
     public Path modificationTimes() {
         return path.resolve("modified");
     }

@@ -4,10 +4,12 @@ import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.GatewayService;
+import dev.fileswarm.agent.service.MirrorOptions;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOpen whether clients need no token on an address other than loopback
  * @param tls null for plain HTTP
  * @param url the start of every URL that the gateway writes, without a trailing slash; null to derive it from the address
- * @param trusted the members whose imports are served under their names on the Hugging Face hub, in order of precedence
+ * @param trusted the members whose imports and mirrors are served under their names on the Hugging Face hub, in order of precedence
  * @param privateArtifacts the private artifacts that are served to all clients
  */
 public record GatewaySettings(
@@ -29,6 +31,7 @@ public record GatewaySettings(
         @Nullable String url,
         List<PeerName> trusted,
         List<Reference> privateArtifacts,
+        MirrorOptions mirror,
         Bounds bounds) {
 
     /**
@@ -54,6 +57,7 @@ public record GatewaySettings(
                 options.url(),
                 options.trusted().stream().map(PeerName::new).toList(),
                 options.privateArtifacts().stream().map(Reference::parse).toList(),
+                options.mirror(),
                 Bounds.STANDARD);
     }
 
@@ -69,7 +73,14 @@ public record GatewaySettings(
                         : List.of(tls.certificate().toString(), tls.key().toString()),
                 url,
                 trusted.stream().map(PeerName::value).toList(),
-                privateArtifacts.stream().map(Reference::toString).toList());
+                privateArtifacts.stream().map(Reference::toString).toList(),
+                mirror);
+    }
+
+    /** The trusted members. A mirror also trusts itself, and comes first unless it is listed. */
+    public List<PeerName> trustedBy(PeerName self) {
+        if (mirror.patterns().isEmpty() || trusted.contains(self)) return trusted;
+        return Stream.concat(Stream.of(self), trusted.stream()).toList();
     }
 
     /** A gateway on loopback that has a public URL is behind a proxy, whose clients look local. */

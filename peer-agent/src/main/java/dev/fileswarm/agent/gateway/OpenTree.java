@@ -78,7 +78,10 @@ public final class OpenTree implements AutoCloseable {
     public void send(Exchange exchange, TreeEntry.File file, Instant modified)
             throws AgentException, IOException, InterruptedException {
         String name = TreePaths.name(exchange.path().getLast());
-        new ServedFile(name, file.content(), modified, body(), file.bodyOffset()).send(exchange, reader);
+        new ServedFile(name, file.content(), modified)
+                .send(
+                        exchange,
+                        (offset, length, sink) -> reader.copy(body(), file.bodyOffset() + offset, length, sink));
     }
 
     /** Writes the bytes of a file of this tree, fetching them if necessary. The stream stays open. */

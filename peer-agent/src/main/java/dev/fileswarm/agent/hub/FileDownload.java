@@ -7,6 +7,7 @@ import dev.fileswarm.agent.tree.TreePaths;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import okhttp3.Headers;
@@ -84,7 +85,7 @@ final class FileDownload {
         while (copy.sizeBytes() < end) {
             int count = body.read(buffer, 0, (int) Math.min(buffer.length, end - copy.sizeBytes()));
             if (count < 0) throw new EOFException("the answer ended early");
-            copy.append(buffer, count);
+            copy.append(ByteBuffer.wrap(buffer, 0, count));
             receivedBytes += count;
         }
     }

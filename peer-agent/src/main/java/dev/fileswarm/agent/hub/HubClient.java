@@ -6,6 +6,7 @@ import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads repositories from a Hugging Face hub. Thread-safe. Calls block, and retry transient failures. */
 public final class HubClient implements AutoCloseable {
+    /** The variables that decide which hub is reached, and how. */
+    public static final Pattern NETWORK_VARIABLES =
+            Pattern.compile("HF_ENDPOINT|SSL_CERT_FILE|REQUESTS_CA_BUNDLE|(?i:(http|https|all|no)_proxy)");
+
     private static final int MAX_ANSWER_BYTES = 64 << 20;
     private static final int MAX_ENTRIES = 500_000;
     private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]*)>\\s*;\\s*rel=\"?next\\b");
@@ -38,7 +43,7 @@ public final class HubClient implements AutoCloseable {
      *
      * @param id the repository's present name, which differs from the requested one after a rename
      */
-    record Revision(String id, String commit, boolean isPrivate, boolean isGated) {}
+    public record Revision(String id, String commit, boolean isPrivate, boolean isGated) {}
 
     private record Page(JsonNode body, @Nullable HttpUrl next) {}
 
@@ -52,11 +57,29 @@ public final class HubClient implements AutoCloseable {
     }
 
     HubClient(Map<String, String> environment, Retries retries) throws AgentException {
-        this.http = new HubHttp(environment);
+        this(new HubHttp(environment), retries);
+    }
+
+    private HubClient(HubHttp http, Retries retries) {
+        this.http = http;
         this.retries = retries;
     }
 
-    Revision resolve(HubSource source) throws AgentException, StoreException, InterruptedException {
+    /** Selects the variables that configure a client in another process. {@code HF_ENDPOINT} and any token are made explicit. */
+    public static Map<String, String> variablesOf(Map<String, String> environment) throws AgentException {
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.keySet().removeIf(name -> !NETWORK_VARIABLES.matcher(name).matches());
+        variables.put("HF_ENDPOINT", HubHttp.endpointOf(environment).toString());
+        HubToken.find(environment).ifPresent(token -> variables.put("HF_TOKEN", token.value()));
+        return variables;
+    }
+
+    /** Returns a client with the same connections, which tells another consumer of its retries. It needs no closing. */
+    public HubClient withNotes(Consumer<String> notes) {
+        return new HubClient(http, new Retries(Thread::sleep, notes));
+    }
+
+    public Revision resolve(HubSource source) throws AgentException, StoreException, InterruptedException {
         HttpUrl url = api(source.repository(), "revision", source.revision()).build();
         JsonNode info = fetch(url, source.toString()).body();
         String commit = info.path("sha").stringValue("");
@@ -70,7 +93,7 @@ public final class HubClient implements AutoCloseable {
     }
 
     /** Lists the files of a commit. No path occurs twice or lies below another file. */
-    List<HubFile> list(HubRepository repository, String commit)
+    public List<HubFile> list(HubRepository repository, String commit)
             throws AgentException, StoreException, InterruptedException {
         List<HubFile> files = new ArrayList<>();
         int entries = 0;
@@ -124,12 +147,18 @@ public final class HubClient implements AutoCloseable {
      */
     long download(HubRepository repository, String commit, HubFile file, Path target, LongConsumer progress)
             throws AgentException, IOException, InterruptedException {
+        try (FileStorage storage = FileStorage.openOrCreate(target)) {
+            return download(repository, commit, file, PartialFile.open(file, storage, progress));
+        }
+    }
+
+    /** Completes and verifies a partial file, and returns how many bytes were received. */
+    public long download(HubRepository repository, String commit, HubFile file, PartialFile copy)
+            throws AgentException, IOException, InterruptedException {
         HttpUrl url = http.url()
                 .addPathSegments(repository.path() + "/resolve/" + commit + "/" + file.path())
                 .build();
-        try (PartialFile copy = PartialFile.open(file, target, progress)) {
-            return new FileDownload(http, retries, url, file, copy).run();
-        }
+        return new FileDownload(http, retries, url, file, copy).run();
     }
 
     private HttpUrl.Builder api(HubRepository repository, String operation, String revision) {

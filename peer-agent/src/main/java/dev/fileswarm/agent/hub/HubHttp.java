@@ -30,8 +30,7 @@ final class HubHttp implements AutoCloseable {
     private final OkHttpClient client;
 
     HubHttp(Map<String, String> environment) throws AgentException {
-        this.endpoint =
-                parseEndpoint(environment.getOrDefault("HF_ENDPOINT", "").strip());
+        this.endpoint = endpointOf(environment);
         this.token = HubToken.find(environment).orElse(null);
         ProxyVariables proxies = new ProxyVariables(environment);
         OkHttpClient.Builder builder = new OkHttpClient.Builder()
@@ -45,7 +44,8 @@ final class HubHttp implements AutoCloseable {
         this.client = builder.build();
     }
 
-    private static HttpUrl parseEndpoint(String text) throws AgentException {
+    static HttpUrl endpointOf(Map<String, String> environment) throws AgentException {
+        String text = environment.getOrDefault("HF_ENDPOINT", "").strip();
         HttpUrl url = HttpUrl.parse(text.isEmpty() ? DEFAULT_ENDPOINT : text);
         if (url != null && url.username().isEmpty() && url.query() == null) return url;
         throw new AgentException(
@@ -127,7 +127,7 @@ final class HubHttp implements AutoCloseable {
         String answer = response.request().url().host() + " answered " + response.code()
                 + (reason == null ? "" : " (" + Printable.of(reason) + ")");
         return switch (response.code()) {
-            case 401, 403 -> denied(subject, answer);
+            case 401, 403 -> new HubDeniedException(denied(subject, answer), response, token != null);
             case 404 ->
                 new AgentException(
                         ErrorCode.HUB_NOT_FOUND,

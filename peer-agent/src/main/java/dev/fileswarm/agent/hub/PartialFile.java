@@ -2,92 +2,99 @@ package dev.fileswarm.agent.hub;
 
 import dev.fileswarm.agent.store.StoreException;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.function.LongConsumer;
 
 /** The first bytes of a hub's file on the disk, with their running hash. Not thread-safe. */
-final class PartialFile implements AutoCloseable {
+public final class PartialFile {
     static final int BUFFER_BYTES = 256 * 1024;
 
+    /** Where the bytes are kept. */
+    public interface Storage {
+        /** For error messages. */
+        Path path();
+
+        long sizeBytes() throws IOException;
+
+        /** Fills the buffer. */
+        void read(ByteBuffer into, long offset) throws IOException;
+
+        void append(ByteBuffer bytes) throws IOException;
+
+        void clear() throws IOException;
+    }
+
     private final HubFile file;
-    private final Path path;
-    private final RandomAccessFile data;
+    private final Storage storage;
     private final LongConsumer progress;
     private MessageDigest digest;
     private long sizeBytes;
 
-    private PartialFile(HubFile file, Path path, LongConsumer progress) throws IOException {
+    private PartialFile(HubFile file, Storage storage, LongConsumer progress) {
         this.file = file;
-        this.path = path;
-        this.data = new RandomAccessFile(path.toFile(), "rw");
+        this.storage = storage;
         this.progress = progress;
         this.digest = file.newDigest();
     }
 
-    /** Creates the file, or hashes what an earlier run left of it. */
-    static PartialFile open(HubFile file, Path path, LongConsumer progress) throws IOException {
-        PartialFile partial;
-        try {
-            partial = new PartialFile(file, path, progress);
-        } catch (IOException e) {
-            throw StoreException.of(e, "create", path);
-        }
+    /** Hashes what an earlier run left in the storage. */
+    public static PartialFile open(HubFile file, Storage storage, LongConsumer progress) throws StoreException {
+        PartialFile partial = new PartialFile(file, storage, progress);
         try {
             partial.hashExisting();
             return partial;
         } catch (IOException e) {
-            partial.close();
-            throw StoreException.of(e, "read", path);
+            throw StoreException.of(e, "read", storage.path());
         }
     }
 
     private void hashExisting() throws IOException {
-        if (data.length() > file.size()) data.setLength(0);
-        byte[] buffer = new byte[BUFFER_BYTES];
-        for (int count = data.read(buffer); count >= 0; count = data.read(buffer)) advance(buffer, count);
+        if (storage.sizeBytes() > file.size()) storage.clear();
+        long end = storage.sizeBytes();
+        ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+        while (sizeBytes < end) {
+            storage.read(buffer.clear().limit((int) Math.min(BUFFER_BYTES, end - sizeBytes)), sizeBytes);
+            advance(buffer.rewind());
+        }
     }
 
-    long sizeBytes() {
+    public long sizeBytes() {
         return sizeBytes;
     }
 
-    void append(byte[] bytes, int count) throws StoreException {
+    public void append(ByteBuffer bytes) throws StoreException {
         try {
-            data.write(bytes, 0, count);
+            storage.append(bytes.duplicate());
         } catch (IOException e) {
-            throw StoreException.of(e, "write", path);
+            throw StoreException.of(e, "write", storage.path());
         }
-        advance(bytes, count);
+        advance(bytes);
     }
 
-    private void advance(byte[] bytes, int count) {
-        digest.update(bytes, 0, count);
+    private void advance(ByteBuffer bytes) {
+        int count = bytes.remaining();
+        digest.update(bytes);
         sizeBytes += count;
         progress.accept(count);
     }
 
     /** Compares the complete file with the hub's hash, and empties it if they differ. */
-    boolean verify() throws StoreException {
+    public boolean verify() throws StoreException {
         if (file.matches(digest)) return true;
         clear();
         return false;
     }
 
-    void clear() throws StoreException {
+    public void clear() throws StoreException {
         try {
-            data.setLength(0);
+            storage.clear();
         } catch (IOException e) {
-            throw StoreException.of(e, "write", path);
+            throw StoreException.of(e, "write", storage.path());
         }
         progress.accept(-sizeBytes);
         sizeBytes = 0;
         digest = file.newDigest();
-    }
-
-    @Override
-    public void close() throws IOException {
-        data.close();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Imports repositories from a Hugging Face hub, and defines how an import is stored as an artifact. Runs in the command's
- * process, so the hub's token never reaches the agent. Must not know the gateway or the command line.
+ * The client of a Hugging Face hub, and imports from it. An import runs in the command's process, so only a mirror's agent is given
+ * the hub's token. Must not know the gateway or the command line.
  */
 @NullMarked
 package dev.fileswarm.agent.hub;

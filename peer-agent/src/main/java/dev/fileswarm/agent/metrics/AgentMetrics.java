@@ -104,11 +104,14 @@ public final class AgentMetrics {
     }
 
     private static List<MetricSnapshot> ofGateway(GatewayUsage usage) {
+        Map<Labels, Long> misses = new HashMap<>(Map.of(Labels.of("reason", "unavailable"), 0L));
+        usage.hubMisses().forEach((reason, count) -> misses.put(Labels.of("reason", reason), count));
         Map<Labels, Long> requests = new HashMap<>();
         USUAL_STATUSES.forEach(status -> requests.put(Labels.of("status", status.toString()), 0L));
         usage.requests().forEach((status, count) -> requests.put(Labels.of("status", status.toString()), count));
         return List.of(
                 counter("gateway_requests", "Finished requests", requests),
+                counter("gateway_hub_misses", "Requests of Hugging Face clients that were not served", misses),
                 counter(
                         "gateway_read_bytes",
                         "Bytes read, by whether they were already on this machine",

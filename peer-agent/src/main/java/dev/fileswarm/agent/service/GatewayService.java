@@ -23,7 +23,8 @@ public interface GatewayService {
             List<String> tlsFiles,
             @Nullable String url,
             List<String> trusted,
-            List<String> privateArtifacts) {}
+            List<String> privateArtifacts,
+            MirrorOptions mirror) {}
 
     /**
      * Where a gateway can be reached.

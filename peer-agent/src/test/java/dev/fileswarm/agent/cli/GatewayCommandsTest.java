@@ -60,12 +60,26 @@ class GatewayCommandsTest {
             --cache-size=10       | use at least 1MiB
             --tls-cert=cert.pem   | HTTPS needs both a certificate and its key
             --url=files.example   | invalid URL "files.example" for --url
+            --mirror=Qwen/*       | invalid pattern "Qwen/*" for --mirror
+            --mirror=hf://a/b@v1  | without a revision
+            --hub=http://hub.test | --hub needs --mirror
             """)
     void refusesBadOptions(String option, String message) {
         CommandLineRunner.Ran ran = anna.run("gateway", option);
 
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.err()).contains(message);
+    }
+
+    @Test
+    void refusesToMirrorItself() throws IOException {
+        configure("gateway-mirror = [\"hf://org/*\"]");
+
+        CommandLineRunner.Ran ran =
+                anna.with("HF_ENDPOINT", "http://localhost:7380").run("gateway");
+
+        assertThat(ran.status()).isEqualTo(2);
+        assertThat(ran.err()).contains("is this gateway itself", "--hub");
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.gateway.TlsFiles;
 import dev.fileswarm.agent.service.LinkRequest;
+import dev.fileswarm.agent.service.MirrorOptions;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.tree.TestTree;
 import java.net.InetAddress;
@@ -115,6 +116,7 @@ class GatewayAccessTest {
                 "https://files.example.org",
                 List.of(),
                 List.of(),
+                MirrorOptions.NONE,
                 TestGateway.PATIENT);
         try (TestGateway gateway = new TestGateway(agents.agent("ben"), proxied)) {
             assertThat(gateway.get(FILE).statusCode()).isEqualTo(401);

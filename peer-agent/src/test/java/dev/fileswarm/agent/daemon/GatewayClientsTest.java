@@ -5,6 +5,7 @@ import static dev.fileswarm.agent.daemon.TreeAgents.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.gateway.GatewaySettings;
+import dev.fileswarm.agent.service.MirrorOptions;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.store.SmallDisk;
 import dev.fileswarm.agent.tree.TestTree;
@@ -57,7 +58,16 @@ class GatewayClientsTest {
         return new TestGateway(
                 agents.agent(peer),
                 new GatewaySettings(
-                        loopback, 0, 64 << 20, false, null, url, List.of(), List.of(), TestGateway.PATIENT));
+                        loopback,
+                        0,
+                        64 << 20,
+                        false,
+                        null,
+                        url,
+                        List.of(),
+                        List.of(),
+                        MirrorOptions.NONE,
+                        TestGateway.PATIENT));
     }
 
     private static String token(TestGateway gateway) throws Exception {

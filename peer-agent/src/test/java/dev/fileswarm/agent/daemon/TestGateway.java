@@ -4,6 +4,7 @@ import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.gateway.TlsFiles;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.service.GatewayService;
+import dev.fileswarm.agent.service.MirrorOptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,7 +49,16 @@ final class TestGateway implements AutoCloseable {
     static GatewaySettings settings(
             String bind, long cacheBytes, boolean isOpen, TlsFiles tls, GatewaySettings.Bounds bounds) {
         return new GatewaySettings(
-                InetAddress.ofLiteral(bind), 0, cacheBytes, isOpen, tls, null, List.of(), List.of(), bounds);
+                InetAddress.ofLiteral(bind),
+                0,
+                cacheBytes,
+                isOpen,
+                tls,
+                null,
+                List.of(),
+                List.of(),
+                MirrorOptions.NONE,
+                bounds);
     }
 
     static GatewaySettings.Bounds bounds(Duration firstByte, Duration stall) {

@@ -6,8 +6,12 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.gateway.GatewaySettings;
 import dev.fileswarm.agent.gateway.TlsFiles;
+import dev.fileswarm.agent.hub.HubClient;
+import dev.fileswarm.agent.hub.RepositoryPattern;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.MirrorOptions;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -15,7 +19,9 @@ import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +34,7 @@ public final class GatewayOptions {
     private static final String DEFAULT_PORT = "7380";
     private static final long DEFAULT_CACHE_BYTES = 10L << 30;
     private static final long MIN_CACHE_BYTES = 1 << 20;
+    private static final int MAX_PATTERN_CHARS = 16_384;
 
     @Option(
             names = "--port",
@@ -68,8 +75,21 @@ public final class GatewayOptions {
     @Option(
             names = "--trust",
             paramLabel = "NAME",
-            description = "Serve this machine's imports under their Hugging Face names (repeatable).")
+            description = "Serve this machine's imports and mirror under Hugging Face names (repeatable).")
     List<String> trust = new ArrayList<>();
+
+    @Option(
+            names = "--mirror",
+            paramLabel = "PATTERN",
+            description = "Fetch these repositories from the hub on demand, such as 'hf://Qwen/*' (repeatable).")
+    List<String> mirror = new ArrayList<>();
+
+    @Option(
+            names = "--hub",
+            paramLabel = "URL",
+            description = "The hub to mirror. Default: HF_ENDPOINT, or else https://huggingface.co.")
+    @Nullable
+    String hub;
 
     @Option(
             names = "--private",
@@ -85,11 +105,12 @@ public final class GatewayOptions {
     /** Combines options, settings and defaults. Fails if a value is invalid. */
     public GatewaySettings settings(Invocation invocation) {
         Config config = invocation.config();
+        int httpPort = port(value("port", port, config).orElse(new Value(DEFAULT_PORT, "--port", true)));
         return new GatewaySettings(
                 value("bind", bind, config)
                         .map(GatewayOptions::address)
                         .orElseGet(() -> InetAddress.ofLiteral("127.0.0.1")),
-                port(value("port", port, config).orElse(new Value(DEFAULT_PORT, "--port", true))),
+                httpPort,
                 value("cache-size", cacheSize, config)
                         .map(GatewayOptions::cacheBytes)
                         .orElse(DEFAULT_CACHE_BYTES),
@@ -103,7 +124,52 @@ public final class GatewayOptions {
                 values("private", privateArtifacts, config)
                         .map(GatewayOptions::artifact)
                         .toList(),
+                mirror(invocation, httpPort),
                 GatewaySettings.Bounds.STANDARD);
+    }
+
+    private MirrorOptions mirror(Invocation invocation, int httpPort) {
+        List<String> patterns = values("mirror", mirror, invocation.config())
+                .map(GatewayOptions::pattern)
+                .distinct()
+                .toList();
+        if (patterns.isEmpty()) {
+            if (hub == null) return MirrorOptions.NONE;
+            throw CommandFailure.usage("--hub needs --mirror", "add the repositories, such as --mirror 'hf://Qwen/*'");
+        }
+        if (String.join(" ", patterns).length() > MAX_PATTERN_CHARS) {
+            throw CommandFailure.usage(
+                    "the mirror's patterns have more than " + MAX_PATTERN_CHARS + " characters", "combine some with *");
+        }
+        Map<String, String> variables = hubVariables(invocation);
+        String endpoint = variables.getOrDefault("HF_ENDPOINT", "");
+        if (endpoint.matches("https?://(localhost|127\\.0\\.0\\.1|\\[::1]):" + httpPort + "/")) {
+            throw CommandFailure.usage(
+                    "the mirror's hub, " + endpoint + ", is this gateway itself",
+                    "unset HF_ENDPOINT for this command, or name the hub: --hub https://huggingface.co, or \"gateway-hub\" in config.toml");
+        }
+        return new MirrorOptions(patterns, variables);
+    }
+
+    private Map<String, String> hubVariables(Invocation invocation) {
+        Map<String, String> environment =
+                new HashMap<>(invocation.surroundings().environment());
+        value("hub", hub, invocation.config()).ifPresent(value -> environment.put("HF_ENDPOINT", baseUrl(value)));
+        try {
+            return HubClient.variablesOf(environment);
+        } catch (AgentException e) {
+            throw CommandFailure.usage(String.valueOf(e.getMessage()), e.advice());
+        }
+    }
+
+    private static String pattern(Value value) {
+        try {
+            return RepositoryPattern.parse(value.text()).toString();
+        } catch (IllegalArgumentException e) {
+            throw value.invalid(
+                    "pattern",
+                    "write 'hf://ORG/REPO' or 'hf://datasets/ORG/REPO' without a revision; * matches any text");
+        }
     }
 
     /** The text of an option or a setting, and where it was given. */

@@ -42,6 +42,8 @@ public final class Config {
             "gateway-url",
             "gateway-trust",
             "gateway-private",
+            "gateway-mirror",
+            "gateway-hub",
             "bind",
             "limit-down",
             "limit-up",

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.library.Hold;
 import dev.fileswarm.agent.library.Library;
 import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +78,9 @@ final class ChunkCache {
 
     @GuardedBy("this")
     private long pinnedBytes;
+
+    @GuardedBy("this")
+    private long reservedBytes;
 
     @GuardedBy("this")
     private long lastUseMicros;
@@ -150,7 +155,8 @@ final class ChunkCache {
 
     @GuardedBy("this")
     private boolean hasRoomToPin(ScopedContent content, ChunkIndex chunk) {
-        return pinnedBytes + content.layout().chunkLength(chunk) <= capacityBytes - capacityBytes / 4;
+        long roomBytes = capacityBytes - reservedBytes;
+        return pinnedBytes + content.layout().chunkLength(chunk) <= roomBytes - roomBytes / 4;
     }
 
     synchronized Optional<Pin> pinIfStored(ScopedContent content, ChunkIndex chunk) {
@@ -175,6 +181,10 @@ final class ChunkCache {
             pin.slot.isChecked = true;
             markStored(pin.slot);
         }
+    }
+
+    Reservation newReservation() {
+        return new Reservation();
     }
 
     /** Has the chunks of a content hashed again before their next use. */
@@ -313,6 +323,15 @@ final class ChunkCache {
         }
     }
 
+    /** The space that a whole content in the standard layout takes. */
+    static long spaceFor(ChunkLayout layout) {
+        return wholePages(layout.sizeBytes()) + overheadOf(layout.chunkCount());
+    }
+
+    private static long overheadOf(int chunkCount) {
+        return PAGE_BYTES + wholePages((long) chunkCount * Digest.BYTES);
+    }
+
     private static long wholePages(long bytes) {
         return Math.ceilDiv(bytes, PAGE_BYTES) * PAGE_BYTES;
     }
@@ -333,7 +352,7 @@ final class ChunkCache {
             this.files = files;
             this.hold = new Hold(source, Hold.Reason.CACHE, files.content().scope());
             this.stored = ChunkSet.none(chunkCount);
-            this.overheadBytes = PAGE_BYTES + wholePages((long) chunkCount * Digest.BYTES);
+            this.overheadBytes = overheadOf(chunkCount);
         }
     }
 
@@ -356,6 +375,58 @@ final class ChunkCache {
             this.entry = entry;
             this.chunk = chunk;
             this.sizeBytes = wholePages(entry.files.content().layout().chunkLength(chunk));
+        }
+    }
+
+    /** Space for an {@link IncomingFile}, empty at first. Changed under the cache's lock. */
+    final class Reservation {
+        private long sizeBytes;
+        private long writtenBytes;
+
+        /** Evicts chunks to make room. Returns false if the other reservations leave too little. */
+        boolean tryResize(long newBytes) {
+            synchronized (ChunkCache.this) {
+                fitToDisk();
+                if (reservedBytes - sizeBytes + newBytes > capacityBytes) return false;
+                resize(newBytes);
+                evictExcess();
+                return true;
+            }
+        }
+
+        /** Says how much of the space is on the disk already. */
+        void setWritten(long bytes) {
+            synchronized (ChunkCache.this) {
+                storedBytes += bytes - writtenBytes;
+                writtenBytes = bytes;
+            }
+        }
+
+        /** Gives the space to the chunks of a public content, and announces them. */
+        void store(Manifest manifest, Function<ChunkIndex, Path> files) throws IOException {
+            ChunkLayout layout = manifest.content().layout();
+            synchronized (ChunkCache.this) {
+                resize(0);
+                for (int i = 0; i < layout.chunkCount(); i++) {
+                    ChunkIndex chunk = new ChunkIndex(i);
+                    ChunkCache.this.store(Scope.PUBLIC, manifest, chunk, files.apply(chunk));
+                    setWritten(writtenBytes - layout.chunkLength(chunk));
+                }
+            }
+            library.announce(manifest.content());
+        }
+
+        void release() {
+            resize(0);
+            setWritten(0);
+        }
+
+        private void resize(long newBytes) {
+            synchronized (ChunkCache.this) {
+                reservedBytes += newBytes - sizeBytes;
+                usedBytes += newBytes - sizeBytes;
+                sizeBytes = newBytes;
+            }
         }
     }
 

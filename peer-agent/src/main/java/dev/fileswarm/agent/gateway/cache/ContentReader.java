@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,17 +56,20 @@ public final class ContentReader implements AutoCloseable {
     private final Timeouts timeouts;
     private final ChunkCache cache;
     private final Fetches fetches;
+    private final IncomingFiles incoming;
     private final ByteBufferPool buffers =
             new ArrayByteBufferPool(0, BUFFER_BYTES, BUFFER_BYTES, -1, 0, MAX_POOLED_BYTES);
     private final Timers maintenance;
     private final RangeCopy.Counters counters = new RangeCopy.Counters(new LongAdder(), new LongAdder());
 
     /** Opens the cache and starts seeding it. The scratch folder takes chunks until they are verified. */
-    public ContentReader(Path cacheFolder, Path scratchFolder, long cacheBytes, Timeouts timeouts, Swarm swarm)
+    public ContentReader(
+            Path cacheFolder, Path scratchFolder, Path incomingFolder, long cacheBytes, Timeouts timeouts, Swarm swarm)
             throws IOException {
         this.swarm = swarm;
         this.timeouts = timeouts;
         this.cache = ChunkCache.open(cacheFolder, cacheBytes, swarm.library());
+        this.incoming = IncomingFiles.restore(incomingFolder, cache);
         this.fetches = new Fetches(cache, scratchFolder, swarm);
         this.maintenance = Timers.start("gateway cache");
         maintenance.after(Duration.ZERO, this::maintain);
@@ -90,6 +94,24 @@ public final class ContentReader implements AutoCloseable {
         }
     }
 
+    /** Whether this agent holds every chunk, in the cache or elsewhere. */
+    public boolean holds(ScopedContent content) {
+        return swarm.library().held(content).isComplete();
+    }
+
+    public IncomingFiles incoming() {
+        return incoming;
+    }
+
+    public Timeouts timeouts() {
+        return timeouts;
+    }
+
+    /** Counts bytes that were read from an incoming file. */
+    public void countMiss(long bytes) {
+        counters.missBytes().add(bytes);
+    }
+
     /** Retains the cached chunks of a content, which afterwards count as just used. */
     public Retention retain(ScopedContent content) {
         List<ChunkCache.Pin> pins = cache.stored(content)
@@ -106,9 +128,10 @@ public final class ContentReader implements AutoCloseable {
     }
 
     /** Adds the cache's figures to the server's count of requests. */
-    public GatewayUsage usage(Map<Integer, Long> requests) {
+    public GatewayUsage usage(Map<Integer, Long> requests, Map<String, Long> hubMisses) {
         return new GatewayUsage(
                 requests,
+                hubMisses,
                 counters.hitBytes().sum(),
                 counters.missBytes().sum(),
                 cache.usedBytes(),
@@ -116,6 +139,7 @@ public final class ContentReader implements AutoCloseable {
     }
 
     private void maintain() {
+        incoming.discardExpired(Instant.now());
         cache.fitToDisk();
         cache.takeUnannounced().forEach(content -> swarm.library().announce(content.id()));
         cache.recordUses();

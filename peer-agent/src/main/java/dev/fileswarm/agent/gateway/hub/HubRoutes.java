@@ -3,15 +3,12 @@ package dev.fileswarm.agent.gateway.hub;
 import dev.fileswarm.agent.gateway.ArtifactReader;
 import dev.fileswarm.agent.gateway.Exchange;
 import dev.fileswarm.agent.gateway.ModificationTimes;
-import dev.fileswarm.agent.gateway.OpenTree;
 import dev.fileswarm.agent.gateway.Refusal;
 import dev.fileswarm.agent.gateway.Route;
 import dev.fileswarm.agent.hub.HubSource;
+import dev.fileswarm.agent.mirror.Mirrors;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
 import java.time.Instant;
@@ -20,8 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -34,15 +29,12 @@ public final class HubRoutes implements Route {
     /** A larger repository is described without its files, and clients then page through its tree. */
     private static final int MAX_SIBLINGS = 10_000;
 
-    private static final String COMMIT_HEADER = "X-Repo-Commit";
     private static final String FORM = "application/x-www-form-urlencoded";
-    private static final Pattern HUB_LIBRARY_FROM_1 = Pattern.compile("\\bhf_hub/[1-9]");
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final ArtifactReader reader;
-    private final Repositories repositories;
+    private final Snapshots snapshots;
     private final ModificationTimes times;
-    private final Listings listings = new Listings();
+    private final Misses misses = new Misses();
 
     private record Sibling(String rfilename, long size, String blobId) {}
 
@@ -53,10 +45,9 @@ public final class HubRoutes implements Route {
      *
      * @param trusted the members whose imports are served under their hub names, in order of precedence
      */
-    public HubRoutes(ArtifactReader reader, List<PeerName> trusted, ModificationTimes times) {
+    public HubRoutes(ArtifactReader reader, List<PeerName> trusted, Mirrors mirrors, ModificationTimes times) {
         this.times = times;
-        this.reader = reader;
-        this.repositories = new Repositories(reader.artifacts(), trusted);
+        this.snapshots = new Snapshots(reader, trusted, mirrors);
     }
 
     @Override
@@ -71,25 +62,15 @@ public final class HubRoutes implements Route {
                 case PATHS -> sendPaths(exchange, request);
                 case FILE -> sendFile(exchange, request);
             }
-        } catch (NotFoundException e) {
-            String message = String.valueOf(e.getMessage());
-            exchange.setHeader("X-Error-Code", e.code());
-            exchange.setErrorMessage(message);
-            send(exchange, 404, Map.of("error", message));
         } catch (AgentException e) {
-            throw e.is(ErrorCode.NO_SOURCE) && retriesOnly429(exchange, request)
-                    ? new Refusal(429, String.valueOf(e.getMessage()), e.advice())
-                    : e;
+            misses.answer(exchange, request, e);
         }
         return true;
     }
 
-    /** From release 1.0, huggingface_hub repeats a file's GET after a 429 but not after a 503. Earlier releases do the opposite. */
-    private static boolean retriesOnly429(Exchange exchange, HubRequest request) {
-        return request.operation() == HubRequest.Operation.FILE
-                && exchange.header("User-Agent")
-                        .filter(HUB_LIBRARY_FROM_1.asPredicate())
-                        .isPresent();
+    /** The number of requests that could not be served, by reason. */
+    public Map<String, Long> misses() {
+        return misses.counts();
     }
 
     @Override
@@ -101,17 +82,15 @@ public final class HubRoutes implements Route {
 
     private void sendInfo(Exchange exchange, HubRequest request)
             throws AgentException, IOException, InterruptedException {
-        Revision revision = repositories.resolve(request);
         Map<String, Object> info = new LinkedHashMap<>();
         info.put("id", request.id());
-        info.put("sha", revision.sha());
-        info.put("lastModified", revision.version().time().toString());
         info.put("private", false);
         info.put("gated", false);
         info.put("tags", List.of());
-        try (OpenTree tree = reader.open(revision.version())) {
-            List<Listing.Entry> entries =
-                    listings.of(tree, revision).page("", /* isRecursive= */ true, "", MAX_SIBLINGS + 1);
+        try (Snapshot snapshot = snapshots.open(request)) {
+            info.put("sha", snapshot.sha());
+            info.put("lastModified", snapshot.time().toString());
+            List<Listing.Entry> entries = snapshot.listing().page("", /* isRecursive= */ true, "", MAX_SIBLINGS + 1);
             if (entries.size() <= MAX_SIBLINGS) info.put("siblings", siblings(entries));
         }
         send(exchange, 200, info);
@@ -127,7 +106,7 @@ public final class HubRoutes implements Route {
     private void sendRefs(Exchange exchange, HubRequest request) throws AgentException, IOException {
         List<Ref> branches = new ArrayList<>();
         List<Ref> tags = new ArrayList<>();
-        repositories.refs(request).forEach((name, sha) -> {
+        snapshots.refs(request).forEach((name, sha) -> {
             if (name.equals(HubSource.DEFAULT_BRANCH)) branches.add(new Ref(name, "refs/heads/" + name, sha));
             else tags.add(new Ref(name, "refs/tags/" + name, sha));
         });
@@ -139,7 +118,6 @@ public final class HubRoutes implements Route {
 
     private void sendTree(Exchange exchange, HubRequest request)
             throws AgentException, IOException, InterruptedException {
-        Revision revision = repositories.resolve(request);
         String folder = request.path();
         boolean isRecursive = exchange.query("recursive")
                 .filter(value -> value.matches("(?i)true|1"))
@@ -147,13 +125,13 @@ public final class HubRoutes implements Route {
         String after = exchange.query("cursor")
                 .filter(path -> TreePaths.compare(path, folder) > 0)
                 .orElse(folder);
-        try (OpenTree tree = reader.open(revision.version())) {
-            Listing listing = listings.of(tree, revision);
-            if (!listing.hasFolder(folder)) throw NotFoundException.ofEntry(request, revision);
+        try (Snapshot snapshot = snapshots.open(request)) {
+            Listing listing = snapshot.listing();
+            if (!listing.hasFolder(folder)) throw snapshot.missingEntry(request);
             List<Listing.Entry> page = listing.page(folder, isRecursive, after, PAGE_ENTRIES + 1);
             if (page.size() > PAGE_ENTRIES) {
                 page.removeLast();
-                String next = treeUrl(exchange, request, revision) + "?recursive=" + isRecursive + "&cursor="
+                String next = treeUrl(exchange, request, snapshot) + "?recursive=" + isRecursive + "&cursor="
                         + Exchange.encode(page.getLast().path());
                 exchange.setHeader("Link", "<" + next + ">; rel=\"next\"");
             }
@@ -162,10 +140,10 @@ public final class HubRoutes implements Route {
     }
 
     /** Names the revision by its hash, so that all pages are of one version even if a tag moves meanwhile. */
-    private static String treeUrl(Exchange exchange, HubRequest request, Revision revision) {
+    private static String treeUrl(Exchange exchange, HubRequest request, Snapshot snapshot) {
         List<String> segments = new ArrayList<>(List.of("api", request.type().plural()));
         segments.addAll(List.of(request.id().split("/", -1)));
-        segments.addAll(List.of("tree", revision.sha()));
+        segments.addAll(List.of("tree", snapshot.sha()));
         if (!request.path().isEmpty()) segments.addAll(List.of(request.path().split("/", -1)));
         return segments.stream().map(Exchange::encode).collect(Collectors.joining("/", exchange.baseUrl() + "/", ""));
     }
@@ -174,9 +152,8 @@ public final class HubRoutes implements Route {
     private void sendPaths(Exchange exchange, HubRequest request)
             throws AgentException, IOException, InterruptedException {
         List<String> paths = postedPaths(exchange);
-        Revision revision = repositories.resolve(request);
-        try (OpenTree tree = reader.open(revision.version())) {
-            Listing listing = listings.of(tree, revision);
+        try (Snapshot snapshot = snapshots.open(request)) {
+            Listing listing = snapshot.listing();
             send(
                     exchange,
                     200,
@@ -213,20 +190,15 @@ public final class HubRoutes implements Route {
 
     private void sendFile(Exchange exchange, HubRequest request)
             throws AgentException, IOException, InterruptedException {
-        Revision revision = repositories.resolve(request);
-        try (OpenTree tree = reader.open(revision.version())) {
-            Optional<TreeEntry.File> file = Listing.file(tree, revision, request.path());
-            // With this header on a miss, a client records for ever that the commit has no such file.
-            if (file.isPresent() || !revision.lacksFiles()) exchange.setHeader(COMMIT_HEADER, revision.sha());
-            if (file.isEmpty()) throw NotFoundException.ofEntry(request, revision);
-            tree.send(exchange, file.get(), lastModified(request, revision.version()));
+        try (Snapshot snapshot = snapshots.open(request)) {
+            snapshot.sendFile(exchange, request, lastModified(request, snapshot));
         }
     }
 
-    private Instant lastModified(HubRequest request, ArtifactVersion version) {
-        if (HubSource.isCommit(request.revision())) return version.time();
+    private Instant lastModified(HubRequest request, Snapshot snapshot) {
+        if (HubSource.isCommit(request.revision())) return snapshot.time();
         String id = request.id().toLowerCase(Locale.ROOT);
-        return times.of(String.join("/", request.type().plural(), id, request.revision()), version.tree());
+        return times.of(String.join("/", request.type().plural(), id, request.revision()), snapshot.identity());
     }
 
     private static void send(Exchange exchange, int status, Object body) throws IOException {

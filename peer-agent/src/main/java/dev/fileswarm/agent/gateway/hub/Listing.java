@@ -10,14 +10,15 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The files and folders of a revision as the hub would list them, read from the index a page at a time. */
 final class Listing {
     /** Clients require an oid for a folder too, but do not use it. */
     private static final String FOLDER_OID = "0".repeat(40);
 
-    private final OpenTree tree;
-    private final Revision revision;
+    private final Function<String, Optional<String>> ceilingInTree;
+    private final Function<String, Optional<Entry>> describeInTree;
     private final NavigableMap<String, Entry> omitted;
 
     /** One element of the hub's JSON. */
@@ -39,9 +40,16 @@ final class Listing {
 
     /** Lists a tree together with entries that it lacks, which come from {@link #entriesOf}. */
     Listing(OpenTree tree, Revision revision, NavigableMap<String, Entry> omitted) {
-        this.tree = tree;
-        this.revision = revision;
+        this.ceilingInTree = key -> tree.index().ceiling(key).map(TreeEntry::path);
+        this.describeInTree = path -> describe(tree, revision, path);
         this.omitted = omitted;
+    }
+
+    /** Lists entries without a tree. */
+    Listing(NavigableMap<String, Entry> entries) {
+        this.ceilingInTree = _ -> Optional.empty();
+        this.describeInTree = _ -> Optional.empty();
+        this.omitted = entries;
     }
 
     /** The files and the folders above them, in index order. */
@@ -85,7 +93,7 @@ final class Listing {
     }
 
     private Optional<String> ceiling(String key) {
-        Optional<String> present = tree.index().ceiling(key).map(TreeEntry::path);
+        Optional<String> present = ceilingInTree.apply(key);
         Map.Entry<String, Entry> absent = omitted.ceilingEntry(key);
         if (absent == null) return present;
         return present.filter(path -> TreePaths.compare(path, absent.getKey()) < 0)
@@ -93,7 +101,10 @@ final class Listing {
     }
 
     Optional<Entry> describe(String path) {
-        if (omitted.containsKey(path)) return Optional.of(omitted.get(path));
+        return Optional.ofNullable(omitted.get(path)).or(() -> describeInTree.apply(path));
+    }
+
+    private static Optional<Entry> describe(OpenTree tree, Revision revision, String path) {
         if (tree.index().find(path).orElse(null) instanceof TreeEntry.Folder) return Optional.of(Entry.folder(path));
         return file(tree, revision, path)
                 .map(file ->

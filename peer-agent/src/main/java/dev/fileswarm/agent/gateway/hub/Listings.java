@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.gateway.OpenTree;
 import dev.fileswarm.agent.hub.OmittedFiles;
+import dev.fileswarm.agent.mirror.MirroredCommit;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tree.TreeEntry;
 import java.io.ByteArrayOutputStream;
@@ -15,18 +16,31 @@ final class Listings {
     private static final int MAX_OMITTED_BYTES = 128 << 20;
 
     /** Kept because each page of a listing needs it. */
-    private volatile @Nullable Omitted last;
+    private volatile @Nullable Cached last;
 
-    private record Omitted(String tree, NavigableMap<String, Listing.Entry> entries) {}
+    private record Cached(String key, NavigableMap<String, Listing.Entry> entries) {}
 
     Listing of(OpenTree tree, Revision revision) throws AgentException, IOException, InterruptedException {
         if (!revision.lacksFiles()) return new Listing(tree, revision, Listing.entriesOf(List.of()));
-        Omitted omitted = last;
-        if (omitted == null || !omitted.tree().equals(revision.version().tree())) {
-            omitted = new Omitted(revision.version().tree(), Listing.entriesOf(OmittedFiles.parse(readOmitted(tree))));
+        Cached omitted = last;
+        if (omitted == null || !omitted.key().equals(revision.version().tree())) {
+            omitted = new Cached(revision.version().tree(), Listing.entriesOf(OmittedFiles.parse(readOmitted(tree))));
             last = omitted;
         }
         return new Listing(tree, revision, omitted.entries());
+    }
+
+    Listing of(MirroredCommit commit) {
+        String key = commit.source().toString();
+        Cached cached = last;
+        if (cached == null || !cached.key().equals(key)) {
+            List<OmittedFiles.Entry> files = commit.files().stream()
+                    .map(file -> new OmittedFiles.Entry(file.path(), file.size(), file.oid()))
+                    .toList();
+            cached = new Cached(key, Listing.entriesOf(files));
+            last = cached;
+        }
+        return new Listing(cached.entries());
     }
 
     private static byte[] readOmitted(OpenTree tree) throws AgentException, IOException, InterruptedException {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.hub.HubSource;
 import dev.fileswarm.agent.hub.Provenance;
+import dev.fileswarm.agent.mirror.MirrorException;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import java.util.List;
@@ -12,13 +13,39 @@ import java.util.stream.Collectors;
 final class NotFoundException extends AgentException {
     private static final long serialVersionUID = 1;
 
-    private static final String REPOSITORY = "RepoNotFound";
-    private static final String REVISION = "RevisionNotFound";
+    static final String REPOSITORY = "RepoNotFound";
+    static final String REVISION = "RevisionNotFound";
+    static final String NO_FILE = "no-file";
+
+    private static final String NOT_IMPORTED = "not-imported";
+    private static final String NO_VERSION = "no-version";
     private static final String ENTRY = "EntryNotFound";
     private static final Pattern PLAIN = Pattern.compile("[\\w./+=-]{1,255}");
 
+    private final String reason;
+
     private NotFoundException(String code, String message) {
+        this(code, NOT_IMPORTED, message);
+    }
+
+    private NotFoundException(String code, String reason, String message) {
         super(Kind.NOT_FOUND, code, message, "");
+        this.reason = reason;
+    }
+
+    /** For the log and the metrics. */
+    String reason() {
+        return reason;
+    }
+
+    /** Whether the name is a member's artifact, for which the hub must not answer. */
+    boolean isOfPushedArtifact() {
+        return reason.equals(NO_VERSION);
+    }
+
+    /** The same miss, which first says why no mirror answers. */
+    NotFoundException after(MirrorException refusal) {
+        return new NotFoundException(code(), refusal.code(), refusal.getMessage() + " " + getMessage());
     }
 
     static NotFoundException ofRepository(HubRequest request, List<PeerName> trusted) {
@@ -44,15 +71,20 @@ final class NotFoundException extends AgentException {
     static NotFoundException ofPushedRevision(HubRequest request) {
         return new NotFoundException(
                 REVISION,
+                NO_VERSION,
                 "The artifact has no such version or tag. To list them: fileswarm versions "
                         + plainOr("OWNER/NAME", request.id()));
+    }
+
+    static NotFoundException ofEntry(HubRequest request) {
+        return new NotFoundException(ENTRY, NO_FILE, "This revision has no " + plainOr("PATH", request.path()));
     }
 
     static NotFoundException ofEntry(HubRequest request, Revision revision) {
         String path = plainOr("PATH", request.path());
         Provenance provenance = revision.provenance();
         if (provenance == null || !provenance.isPartial()) {
-            return new NotFoundException(ENTRY, "This revision has no " + path);
+            return ofEntry(request);
         }
         return new NotFoundException(
                 ENTRY,

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.gateway.RecentAnswers;
 import dev.fileswarm.agent.gateway.ServedArtifacts;
 import dev.fileswarm.agent.hub.HubRepository;
 import dev.fileswarm.agent.hub.HubSource;
@@ -25,9 +24,6 @@ final class Repositories {
     private final ServedArtifacts artifacts;
     private final List<PeerName> trusted;
 
-    private final RecentAnswers<HubRequest, Answer<Revision>> revisions = new RecentAnswers<>(
-            request -> answer(request, repository -> repository.find(request.revision())), Answer::isFallback);
-
     @FunctionalInterface
     private interface Lookup<T> {
         Optional<T> in(Repository repository) throws AgentException, IOException;
@@ -38,15 +34,15 @@ final class Repositories {
         ArtifactView of(PeerName owner, ArtifactName name) throws AgentException, IOException;
     }
 
-    private record Answer<T>(T value, boolean isFallback) {}
+    record Answer<T>(T value, boolean isFallback) {}
 
     Repositories(ServedArtifacts artifacts, List<PeerName> trusted) {
         this.artifacts = artifacts;
         this.trusted = List.copyOf(trusted);
     }
 
-    Revision resolve(HubRequest request) throws AgentException, IOException {
-        return revisions.get(request.withoutPath()).value();
+    Answer<Revision> resolve(HubRequest request) throws AgentException, IOException {
+        return answer(request, repository -> repository.find(request.revision()));
     }
 
     /** The commit hash of each revision that has a name. */
@@ -70,7 +66,7 @@ final class Repositories {
             return new Answer<>(
                     search(request, lookup, (owner, name) -> new ArtifactView.Live(artifacts, owner, name)), false);
         } catch (AgentException outage) {
-            if (outage.kind() != AgentException.Kind.FAILED || outage.is(ErrorCode.ROLLOUT_HALTED)) throw outage;
+            if (!isOutage(outage)) throw outage;
             try {
                 Views remembered = (owner, name) -> new ArtifactView.LastVerified(artifacts.lastVerified(owner, name));
                 return new Answer<>(search(request, lookup, remembered), true);
@@ -78,6 +74,10 @@ final class Repositories {
                 throw outage;
             }
         }
+    }
+
+    static boolean isOutage(AgentException failure) {
+        return failure.kind() == AgentException.Kind.FAILED && !failure.is(ErrorCode.ROLLOUT_HALTED);
     }
 
     /** Asks the trusted members' imports in order, and a pushed artifact only if there is no import at all. */

@@ -1,5 +1,5 @@
 /**
- * The part of the Hugging Face hub's HTTP API that its clients need to download, answered from artifacts. Must not know the
+ * The part of the Hugging Face hub's HTTP API that its clients need to download, answered from artifacts and mirrors. Must not know the
  * HTTP server, and never contacts a hub.
  */
 @NullMarked

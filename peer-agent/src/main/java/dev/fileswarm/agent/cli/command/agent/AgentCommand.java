@@ -101,6 +101,7 @@ public abstract class AgentCommand extends Command {
 
     protected final void reportGateway(GatewaySettings settings, GatewayService.Address address) {
         say("the gateway is at " + address.url() + "/");
+        if (!settings.mirror().patterns().isEmpty()) output().note("it mirrors " + settings.mirror());
         if (settings.needsToken()) output().note("clients need a link, or the token in " + address.tokenFile());
         if (settings.isOpen() && !settings.bind().isLoopbackAddress()) {
             output().warn("everybody who can reach port " + address.port()

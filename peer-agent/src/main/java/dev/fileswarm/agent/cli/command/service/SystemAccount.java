@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.command.WritesFolder;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.hub.HubClient;
 import dev.fileswarm.agent.hub.HubToken;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.ParseResult;
 
@@ -34,10 +34,6 @@ public final class SystemAccount {
     /** The account can read its processes' environment, so root's other variables are withheld. */
     private static final Set<String> PASSED_VARIABLES =
             Set.of("PATH", "TERM", "COLUMNS", "NO_COLOR", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "FILESWARM_JAVA_OPTS");
-
-    /** Passed to {@code import} alone, which would otherwise silently use another hub, or no proxy. */
-    private static final Pattern IMPORT_VARIABLES =
-            Pattern.compile("HF_ENDPOINT|SSL_CERT_FILE|REQUESTS_CA_BUNDLE|(?i:(http|https|all|no)_proxy)");
 
     private SystemAccount() {}
 
@@ -121,9 +117,11 @@ public final class SystemAccount {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
         builder.environment().putAll(environment(tools.environment(), installation));
-        if ("import".equals(GlobalOptions.commandWord(arguments))) {
+        String word = GlobalOptions.commandWord(arguments);
+        // These commands would otherwise silently use another hub, or no proxy.
+        if ("import".equals(word) || "gateway".equals(word)) {
             tools.environment().forEach((name, value) -> {
-                if (IMPORT_VARIABLES.matcher(name).matches())
+                if (HubClient.NETWORK_VARIABLES.matcher(name).matches())
                     builder.environment().put(name, value);
             });
             // The account cannot read a token that root has saved.

@@ -1,0 +1,107 @@
+package dev.fileswarm.agent.mirror;
+
+import dev.fileswarm.agent.artifact.MirrorSignatures;
+import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.tracker.MirrorRecord;
+import dev.fileswarm.agent.tracker.MirrorRecordClient;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Signs and stores a mirror's records, and publishes them in the background. Thread-safe. */
+final class OwnRecords implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(OwnRecords.class);
+    private static final Duration FIRST_RETRY = Duration.ofMillis(100);
+    private static final Duration LONGEST_RETRY = Duration.ofSeconds(15);
+
+    private final PeerName self;
+    private final Records records;
+    private final MirrorSignatures signatures;
+    private final MirrorRecordClient tracker;
+    private final BlockingQueue<MirrorRecord> unpublished = new LinkedBlockingQueue<>();
+    private final Thread publisher =
+            Thread.ofVirtual().name("fileswarm-mirror-records").unstarted(this::publishAll);
+
+    OwnRecords(PeerName self, Records records, MirrorSignatures signatures, MirrorRecordClient tracker) {
+        this.self = self;
+        this.records = records;
+        this.signatures = signatures;
+        this.tracker = tracker;
+    }
+
+    /** Publishes the patterns, and then all stored records, which the tracker may have missed. A former mirror has no patterns. */
+    void start(List<String> patterns) throws IOException {
+        if (patterns.isEmpty() && find(Subjects.PATTERNS).isEmpty()) return;
+        unpublished.add(put(Subjects.PATTERNS, String.join(" ", patterns), "", 0));
+        if (!patterns.isEmpty()) unpublished.addAll(records.allStored(self));
+        publisher.start();
+    }
+
+    boolean isOwnName(PeerName name) {
+        return name.equals(self);
+    }
+
+    Optional<MirrorRecord> find(MirrorRecord.Subject subject) throws IOException {
+        return records.stored(self, subject);
+    }
+
+    /** Returns the subject's record, which is replaced unless it says the same. */
+    synchronized MirrorRecord put(MirrorRecord.Subject subject, String value, String path, long discardedAt)
+            throws IOException {
+        MirrorRecord known = find(subject).orElse(null);
+        if (known != null && known.value().equals(value) && known.discardedAt() == discardedAt) return known;
+        long time = Math.max(System.currentTimeMillis(), known == null ? 0 : known.time() + 1);
+        MirrorRecord record = signatures.sign(self, MirrorRecord.unsigned(subject, value, path, discardedAt, time));
+        records.store(self, record);
+        unpublished.add(record);
+        return record;
+    }
+
+    private void publishAll() {
+        try {
+            while (true) {
+                List<MirrorRecord> batch = new ArrayList<>(List.of(unpublished.take()));
+                unpublished.drainTo(batch, MirrorRecordClient.MAX_RECORDS - 1);
+                publish(batch);
+            }
+        } catch (InterruptedException e) {
+            log.debug("The mirror stops publishing its records");
+        }
+    }
+
+    private void publish(List<MirrorRecord> batch) throws InterruptedException {
+        boolean hasWarned = false;
+        for (long millis = FIRST_RETRY.toMillis(); ; millis = Math.min(2 * millis, LONGEST_RETRY.toMillis())) {
+            try {
+                tracker.publish(batch);
+                return;
+            } catch (TrackerException e) {
+                String code = e instanceof TrackerProblemException problem ? problem.code() : "";
+                if (code.equals(ProblemCode.VALIDATION_FAILED)) {
+                    log.warn("the tracker refuses records of this mirror: {}", e.getMessage());
+                    return;
+                }
+                if (code.equals(ProblemCode.NOT_FOUND) && !hasWarned) {
+                    log.warn("other gateways cannot use this mirror until the tracker is upgraded");
+                    hasWarned = true;
+                }
+                log.debug("cannot publish the mirror's records: {}", e.getMessage());
+            }
+            Thread.sleep(millis);
+        }
+    }
+
+    @Override
+    public void close() {
+        publisher.interrupt();
+    }
+}

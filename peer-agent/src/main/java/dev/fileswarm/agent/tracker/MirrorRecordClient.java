@@ -1,0 +1,44 @@
+package dev.fileswarm.agent.tracker;
+
+import dev.fileswarm.agent.model.PeerName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import tools.jackson.databind.JavaType;
+
+/** The mirrors' records at the tracker. Thread-safe. Calls block, and are idempotent. */
+@NullMarked
+public final class MirrorRecordClient {
+    public static final int MAX_RECORDS = 100;
+
+    private static final String PATH = "/mirror-records";
+    private static final JavaType RECORDS = Json.type(Page.class, MirrorRecord.class);
+
+    private final TrackerClient tracker;
+
+    public MirrorRecordClient(TrackerClient tracker) {
+        this.tracker = tracker;
+    }
+
+    /** Publishes up to {@link #MAX_RECORDS} of this agent's records. An earlier tracker fails with {@link ProblemCode#NOT_FOUND}. */
+    public void publish(List<MirrorRecord> records) throws TrackerException {
+        tracker.send("POST", new Query(PATH), Map.of("items", records));
+    }
+
+    /** The answer is not verified. An earlier tracker has no records. */
+    public Optional<MirrorRecord> find(PeerName mirror, MirrorRecord.Subject subject) throws TrackerException {
+        Query query = new Query(PATH)
+                .with("mirror", mirror)
+                .with("kind", subject.kind())
+                .with("repository", subject.repository())
+                .with("name", subject.name());
+        try {
+            Page<MirrorRecord> page = tracker.get(query, RECORDS);
+            return page.items().stream().findFirst();
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.NOT_FOUND)) return Optional.empty();
+            throw e;
+        }
+    }
+}
