@@ -387,7 +387,7 @@ final class ChunkCache {
         boolean tryResize(long newBytes) {
             synchronized (ChunkCache.this) {
                 fitToDisk();
-                if (reservedBytes - sizeBytes + newBytes > capacityBytes) return false;
+                if (newBytes > sizeBytes && reservedBytes - sizeBytes + newBytes > capacityBytes) return false;
                 resize(newBytes);
                 evictExcess();
                 return true;

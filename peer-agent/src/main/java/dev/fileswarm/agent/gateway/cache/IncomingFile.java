@@ -13,6 +13,7 @@ import dev.fileswarm.agent.store.SteadyFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,7 +140,7 @@ public final class IncomingFile implements AutoCloseable {
         try {
             closeLastChunk();
         } finally {
-            owner.closed(folder, space, sizeBytes);
+            owner.keep(folder, space, sizeBytes, Instant.now());
         }
     }
 }

@@ -52,7 +52,7 @@ public final class IncomingFiles {
         try (Stream<Path> children = Files.list(root)) {
             for (Path child : children.toList()) {
                 Instant modified = Files.getLastModifiedTime(child).toInstant();
-                if (Files.isDirectory(child)) files.keep(child, sizeOf(child), modified);
+                if (Files.isDirectory(child)) files.keep(child, cache.newReservation(), sizeOf(child), modified);
                 else if (modified.plus(DISCARD_MEMORY).isBefore(Instant.now())) Files.delete(child);
             }
         }
@@ -143,17 +143,14 @@ public final class IncomingFiles {
                 Files.write(root.resolve(name + DISCARDED), new byte[0]), FileTime.fromMillis(millis));
     }
 
-    synchronized void closed(Path folder, ChunkCache.Reservation space, long sizeBytes) throws IOException {
-        space.release();
-        keep(folder, sizeBytes, Instant.now());
-    }
-
-    private synchronized void keep(Path folder, long sizeBytes, Instant since) throws IOException {
+    /** Shrinks a reservation to what its file has. Only a file of an earlier run can lack room. */
+    synchronized void keep(Path folder, ChunkCache.Reservation space, long sizeBytes, Instant since)
+            throws IOException {
         if (sizeBytes == 0) {
+            space.release();
             Folders.deleteRecursively(folder);
             return;
         }
-        ChunkCache.Reservation space = cache.newReservation();
         space.setWritten(sizeBytes);
         interrupted.put(folder, new Interrupted(space, since));
         if (!space.tryResize(sizeBytes)) discard(folder);
