@@ -112,6 +112,8 @@ import { Store } from '/kit/store.js';
  * @property {number} [bytesTotal]
  * @property {number} [bytesPerSecond]
  * @property {number} [bytesReceived]
+ * @property {string} [site]
+ * @property {number} [bytesImported]
  * @property {string} [reason]
  * @property {string} [updatedAt]
  */

@@ -17,6 +17,7 @@ import { Pending } from './list.js';
 import { Machines, useMachineLink } from './machines.js';
 import { excerpt } from './reasons.js';
 import { useSession } from './session.js';
+import { Sites } from './sites.js';
 import { progressOf, RolloutBadge, StateBar } from './states.js';
 import { Steps } from './steps.js';
 
@@ -67,6 +68,7 @@ export function RolloutView({ owner, name, tag }) {
     ${rollout.status === 'failed' && html`<${Failures} rollout=${rollout} machines=${machines} onRetry=${refresh} />`}
     ${rollout.stuck > 0 && html`<${Stuck} rollout=${rollout} machines=${machines} onRetry=${refresh} />`}
     <${Totals} rollout=${rollout} machines=${machines} />
+    <${Sites} rollout=${rollout} machines=${machines} />
     <${Commands} rollout=${rollout} reference=${shellWord(title)} />
     <div class="sections"><${Tabs} label="Rollout" items=${tabs} /></div>
     ${details()}

@@ -26,7 +26,7 @@ enum RouteExposure {
     UNRELATED("""
             publishMirrorRecords listMirrorRecords
             announce listBans unbanPeer banPeer listBlocks unblock block broadcast createChallenge listContents getContent
-            joinFetchers listHolders introduce listMessages sendMessage acknowledgeMessages withdrawOffer listOffers getOverview
+            joinFetchers joinNeighbors listHolders introduce listMessages sendMessage acknowledgeMessages withdrawOffer listOffers getOverview
             listPeers registerPeer deregisterPeer getPeer updateAddresses setExtraAddresses heartbeat signIn signOut getTracker
             listInvitations createInvitation revokeInvitation replaceStandingInvitation addToGroup removeFromGroup reportStatus
             proveWriterKey getNameReuse reportConnectivity

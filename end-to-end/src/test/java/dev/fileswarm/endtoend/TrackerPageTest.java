@@ -225,7 +225,8 @@ class TrackerPageTest {
         browser.assertPresentable("rollouts");
         browser.click(ROW + " a", "ann/model:latest");
 
-        machines.get(0).report("live", Map.of("liveVersion", 1));
+        machines.get(0).send("PUT", "/peers/gpu-1/status", Map.of("site", "berlin"));
+        machines.get(0).report("live", Map.of("liveVersion", 1, "bytesImported", 3_072));
         machines.get(1).report("downloading", Map.of("bytesDone", 40, "bytesTotal", 100));
         machines.get(2)
                 .report(
@@ -236,6 +237,7 @@ class TrackerPageTest {
         assertThat(browser.texts(".reason").getFirst().lines()).hasSize(6);
         assertThat(browser.texts(".machine-tile.failed small")).containsExactly("<script>no space left</script>");
         assertThat(browser.texts(".machine-tile b")).containsExactly("gpu-3", "gpu-1", "gpu-2");
+        assertThat(browser.await(".facts", "berlin").getText()).contains("3.0 KiB", "1 of 1 live");
         browser.assertPresentable("rollout");
 
         browser.click("button", "Retry");

@@ -83,6 +83,11 @@ final class Examples {
                 List.of(new Body("none", "Clear the extra addresses", Map.of("addresses", List.of())));
             case "reportConnectivity" ->
                 List.of(new Body("nat", "A machine behind NAT", Map.of("localHosts", List.of("192.168.1.20"))));
+            case "joinNeighbors" ->
+                List.of(new Body(
+                        "share",
+                        "A download that takes a share",
+                        Map.of("selection", "3fba6cad", "startedAtMillis", 1_790_000_000_000L)));
             case "reportStatus" -> List.of(new Body("site", "A machine in Berlin", Map.of("site", "berlin")));
             case "createInvitation" ->
                 List.of(new Body("group", "Ten machines of one group", Map.of("uses", 10, "groups", List.of("gpu"))));

@@ -17,7 +17,8 @@ final class Features {
             "rollout-batches",
             "highest-version",
             "readers",
-            "dial-back");
+            "dial-back",
+            "sites");
 
     static final String DESCRIPTION =
             "The optional parts of the API that this tracker implements. Send a field that belongs to"

@@ -46,4 +46,7 @@ public record HeartbeatAnswer(
         String agentVersion,
 
         @Schema(description = "Changes with the readers of any artifact. Renew your grants when it does.")
-        long readersVersion) {}
+        long readersVersion,
+
+        @Schema(description = "Your site, from your status report or else your invitation.")
+        String site) {}

@@ -88,12 +88,13 @@ public class Members {
         Enrollment enrollment =
                 Objects.requireNonNullElse(peer.enrollment(), new Enrollment(standing.originalId(), false, null, null));
         MachineStatus status = Objects.requireNonNullElse(peer.status(), MachineStatus.UNKNOWN);
+        PeerInfo info = peer.info(clock.instant());
         return new Member(
-                peer.info(clock.instant()),
+                info,
                 banned.contains(peer.id()),
                 enrollment.invitation(),
                 enrollment.address(),
-                status.site() == null ? enrollment.site() : status.site(),
+                info.site(),
                 status.freeDiskBytes(),
                 status.reachable());
     }

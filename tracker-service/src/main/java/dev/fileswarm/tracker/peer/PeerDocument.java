@@ -86,6 +86,11 @@ record PeerDocument(
         return enrollment != null && enrollment.ephemeral();
     }
 
+    private String site() {
+        if (status != null && status.site() != null) return status.site();
+        return enrollment == null ? null : enrollment.site();
+    }
+
     PeerName peerName() {
         return PeerName.of(name);
     }
@@ -109,7 +114,8 @@ record PeerDocument(
                 hasLease(now) ? addresses() : List.of(),
                 agentVersion,
                 groups == null ? List.of() : groups.stream().sorted().toList(),
-                isEphemeral());
+                isEphemeral(),
+                site());
     }
 
     /** The same, up to where it has announced at least; null where that is not known. */

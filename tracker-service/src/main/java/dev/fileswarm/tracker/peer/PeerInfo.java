@@ -12,6 +12,7 @@ import java.util.List;
  * @param agentVersion null if the peer reported none
  * @param groups the groups that the operator has put it in, sorted and in lower case
  * @param ephemeral whether it joined by an ephemeral invitation
+ * @param site from its settings, or else from its invitation; null for none
  */
 public record PeerInfo(
         PeerName name,
@@ -22,7 +23,8 @@ public record PeerInfo(
         List<PeerAddress> addresses,
         String agentVersion,
         List<String> groups,
-        boolean ephemeral) {
+        boolean ephemeral,
+        String site) {
     /** A permanent member without groups. */
     public PeerInfo(
             PeerName name,
@@ -32,7 +34,7 @@ public record PeerInfo(
             Instant lastSeenAt,
             List<PeerAddress> addresses,
             String agentVersion) {
-        this(name, key, online, registeredAt, lastSeenAt, addresses, agentVersion, List.of(), false);
+        this(name, key, online, registeredAt, lastSeenAt, addresses, agentVersion, List.of(), false, null);
     }
 
     /** Whether it is ephemeral and offline. Lists leave such a member out, and no rollout waits for it. */
@@ -43,12 +45,13 @@ public record PeerInfo(
     /** As it looks to somebody who must not know whether it was here after that. */
     PeerInfo asOfflineSince(Instant since) {
         Instant lastSeen = lastSeenAt.isAfter(since) ? since : lastSeenAt;
-        return new PeerInfo(name, key, false, registeredAt, lastSeen, List.of(), agentVersion, groups, ephemeral);
+        return new PeerInfo(name, key, false, registeredAt, lastSeen, List.of(), agentVersion, groups, ephemeral, site);
     }
 
     /** As it was when it came, where it may have gone since. */
     public PeerInfo asOnline() {
-        return new PeerInfo(name, key, true, registeredAt, lastSeenAt, addresses, agentVersion, groups, ephemeral);
+        return new PeerInfo(
+                name, key, true, registeredAt, lastSeenAt, addresses, agentVersion, groups, ephemeral, site);
     }
 
     public boolean hasKey() {

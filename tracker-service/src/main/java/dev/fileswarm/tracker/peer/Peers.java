@@ -218,7 +218,8 @@ public class Peers {
                 fresh == null ? null : fresh.expiresAt(),
                 info.addresses(),
                 Objects.requireNonNullElse(peer.agentVersion(), ""),
-                readers.current());
+                readers.current(),
+                info.site());
     }
 
     private Credentials.Credential freshCredential(PeerDocument peer) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param counter the tag move that the state refers to
  * @param attempt the attempt that a failure refers to
  * @param highestVersion the highest version number that the subscriber has verified
+ * @param bytesImported what came from other sites
  */
 record Report(
         long counter,
@@ -19,7 +20,8 @@ record Report(
         @Nullable Long bytesPerSecond,
         @Nullable Long bytesReceived,
         @Nullable String reason,
-        @Nullable Long highestVersion) {
+        @Nullable Long highestVersion,
+        @Nullable Long bytesImported) {
 
     /** The report of a subscriber that has said nothing about a rollout yet. */
     static Report waiting(RolloutDocument rollout, @Nullable Long liveVersion) {
@@ -28,6 +30,7 @@ record Report(
                 rollout.attempt(),
                 SubscriberState.WAITING,
                 liveVersion,
+                null,
                 null,
                 null,
                 null,
@@ -48,6 +51,7 @@ record Report(
                 null,
                 null,
                 reason,
+                null,
                 null);
     }
 

@@ -34,7 +34,8 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 .append("bytesPerSecond", report.bytesPerSecond())
                 .append("bytesReceived", report.bytesReceived())
                 .append("reason", report.reason())
-                .append("highestVersion", report.highestVersion());
+                .append("highestVersion", report.highestVersion())
+                .append("bytesImported", report.bytesImported());
         bson.values().removeIf(Objects::isNull);
         return bson;
     }
@@ -50,7 +51,8 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 bson.getLong("bytesPerSecond"),
                 bson.getLong("bytesReceived"),
                 bson.getString("reason"),
-                bson.getLong("highestVersion"));
+                bson.getLong("highestVersion"),
+                bson.getLong("bytesImported"));
         return new ReportDocument(
                 bson.getString("rollout"),
                 bson.getString("member"),

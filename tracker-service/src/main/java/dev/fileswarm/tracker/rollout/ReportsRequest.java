@@ -67,7 +67,13 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
                             "The highest version number that the subscriber has verified, for a move that it refuses."
                                     + " Needs the feature `highest-version`.")
             @Nullable
-            Long highestVersion) {
+            Long highestVersion,
+
+            @Min(0)
+            @Max(MAX_INTEGER)
+            @Schema(description = "The bytes that came from other sites. Needs the feature `sites`.")
+            @Nullable
+            Long bytesImported) {
 
         Report report() {
             // A reason quotes a hook's output. Refusing it for a stray byte would hide the failure.
@@ -82,7 +88,8 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
                     bytesPerSecond,
                     bytesReceived,
                     printable,
-                    highestVersion);
+                    highestVersion,
+                    bytesImported);
         }
     }
 

@@ -45,7 +45,13 @@ record SubscriberView(
         String reason,
 
         @Schema(description = "When its report last changed.") @Nullable
-        Instant updatedAt) {
+        Instant updatedAt,
+
+        @Nullable String site,
+
+        @Schema(description = "The bytes that came from other sites; absent if its agent does not count them.")
+        @Nullable
+        Long bytesImported) {
 
     static SubscriberView of(Subscriber subscriber, Report report, boolean required, boolean canary, boolean admitted) {
         boolean online = subscriber.peer().online();
@@ -63,7 +69,9 @@ record SubscriberView(
                 online ? report.bytesPerSecond() : null,
                 report.bytesReceived(),
                 report.reason(),
-                stored == null ? null : stored.updatedAt());
+                stored == null ? null : stored.updatedAt(),
+                subscriber.peer().site(),
+                report.bytesImported());
     }
 
     /** The name in lower case, by which lists are sorted. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.PeerAddress;
+import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
@@ -33,14 +35,17 @@ class HolderController {
     private final Blocks blocks;
     private final Connectivity connectivity;
     private final DialBacks dialBacks;
+    private final Peers peers;
 
-    HolderController(Holders holders, Blocks blocks, Connectivity connectivity, DialBacks dialBacks) {
+    HolderController(Holders holders, Blocks blocks, Connectivity connectivity, DialBacks dialBacks, Peers peers) {
+        this.peers = peers;
         this.holders = holders;
         this.blocks = blocks;
         this.connectivity = connectivity;
         this.dialBacks = dialBacks;
     }
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "Holders")
     record HoldersView(
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
@@ -55,7 +60,10 @@ class HolderController {
             @Schema(
                     description = "Whether every requested chunk has an online holder.",
                     requiredMode = Schema.RequiredMode.REQUIRED)
-            boolean available) {}
+            boolean available,
+
+            @Schema(description = "Your site, if you have one. `joinNeighbors` lists the holders in it.")
+            String site) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "Holder")
@@ -112,7 +120,14 @@ class HolderController {
         List<HolderView> shown = found.holders().stream()
                 .map(holder -> HolderView.of(holder, view, caller.signedIn()))
                 .toList();
-        return new HoldersView(content.text(), content.chunkCount(), shown, found.available());
+        return new HoldersView(content.text(), content.chunkCount(), shown, found.available(), siteOf(caller));
+    }
+
+    private String siteOf(Caller caller) {
+        return caller.peer()
+                .map(name -> peers.recallAll(List.of(name)).get(name))
+                .map(PeerInfo::site)
+                .orElse(null);
     }
 
     private static ChunkMap asked(ContentId content, List<Integer> chunks) {

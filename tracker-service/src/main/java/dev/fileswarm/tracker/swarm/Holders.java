@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -53,8 +54,8 @@ class Holders {
     /** Those with one or more of the chunks in {@code asked}; by name. */
     Found find(ContentId content, ChunkMap asked, int limit, Sight reader) {
         HolderSample sample = new HolderSample(asked);
-        List<Holder> candidates =
-                candidates(content, asked, sample, Math.max(AT_A_TIME, limit * CANDIDATES_EACH), reader);
+        List<Holder> candidates = candidates(
+                content, asked, sample, Math.max(AT_A_TIME, limit * CANDIDATES_EACH), peer -> !reader.isHidden(peer));
         // Whoever holds something of it is an answer to this, too.
         if (candidates.isEmpty() && !contents.exists(content)) throw Contents.notFound(content);
         List<ChunkMap> maps = maps(candidates);
@@ -67,18 +68,30 @@ class Holders {
                 !candidates.isEmpty() && sample.covers(maps));
     }
 
-    private List<Holder> candidates(ContentId content, ChunkMap asked, HolderSample sample, int enough, Sight reader) {
+    /** A few of the eligible holders, chosen to hold as much as possible between them. */
+    List<PeerInfo> findAmong(ContentId content, Predicate<PeerInfo> eligible, int limit) {
+        ChunkMap all = ChunkMap.complete(content.chunkCount());
+        HolderSample sample = new HolderSample(all);
+        List<Holder> candidates = candidates(content, all, sample, limit, eligible);
+        return sample.choose(candidates, maps(candidates), limit, ThreadLocalRandom.current()).stream()
+                .map(Holder::peer)
+                .toList();
+    }
+
+    private List<Holder> candidates(
+            ContentId content, ChunkMap asked, HolderSample sample, int enough, Predicate<PeerInfo> eligible) {
         HoldingStore.Some few = holdings.ofContent(content, "", null, FEW);
         return few.next() == null
-                ? useful(few.holdings(), asked, sample, reader)
-                : someOfMany(content, asked, sample, enough, reader);
+                ? useful(few.holdings(), asked, sample, eligible)
+                : someOfMany(content, asked, sample, enough, eligible);
     }
 
     /**
      * Looks on from a random place until there are enough that hold everything between them, or all were seen. Where the first do not,
      * somebody who is known to hold everything is added.
      */
-    private List<Holder> someOfMany(ContentId content, ChunkMap asked, HolderSample sample, int enough, Sight reader) {
+    private List<Holder> someOfMany(
+            ContentId content, ChunkMap asked, HolderSample sample, int enough, Predicate<PeerInfo> eligible) {
         Map<PeerName, Holder> candidates = new LinkedHashMap<>();
         String start = HoldingDocument.lot(ThreadLocalRandom.current().nextInt());
         String from = start;
@@ -87,10 +100,10 @@ class Holders {
         while (lookedAt < MAX_LOOKED_AT) {
             HoldingStore.Some next = holdings.ofContent(content, from, wrapped ? start : null, AT_A_TIME);
             lookedAt += AT_A_TIME;
-            add(candidates, useful(next.holdings(), asked, sample, reader));
+            add(candidates, useful(next.holdings(), asked, sample, eligible));
             boolean covers = sample.covers(maps(candidates.values()));
             if (!covers && lookedAt == AT_A_TIME) {
-                add(candidates, useful(completeHolders.of(content), asked, sample, reader));
+                add(candidates, useful(completeHolders.of(content), asked, sample, eligible));
                 covers = sample.covers(maps(candidates.values()));
             }
             if (covers && (candidates.size() >= enough || lookedAt >= LOOKED_AT_FOR_CHOICE)) break;
@@ -110,20 +123,20 @@ class Holders {
         more.forEach(holder -> candidates.putIfAbsent(holder.peer().name(), holder));
     }
 
-    private List<Holder> useful(List<HoldingDocument> some, ChunkMap asked, HolderSample sample, Sight reader) {
-        return online(some, reader).stream()
+    private List<Holder> useful(
+            List<HoldingDocument> some, ChunkMap asked, HolderSample sample, Predicate<PeerInfo> eligible) {
+        return online(some, eligible).stream()
                 .filter(holder -> asked.chunkCount() == 0 || sample.useful(holder.chunks()) > 0)
                 .toList();
     }
 
-    private List<Holder> online(List<HoldingDocument> some, Sight reader) {
+    private List<Holder> online(List<HoldingDocument> some, Predicate<PeerInfo> eligible) {
         Map<PeerName, PeerInfo> present =
                 peers.online(some.stream().map(HoldingDocument::peerName).collect(Collectors.toSet()));
         List<Holder> online = new ArrayList<>();
         for (HoldingDocument holding : some) {
             PeerInfo peer = present.get(holding.peerName());
-            if (counts(holding, peer) && !reader.isHidden(peer))
-                online.add(new Holder(peer, holding, holding.chunks()));
+            if (counts(holding, peer) && eligible.test(peer)) online.add(new Holder(peer, holding, holding.chunks()));
         }
         return online;
     }

@@ -52,6 +52,7 @@ class ContractExamplesTest {
             new Step("listHolders", "ann", 200),
             new Step("listHolders", "stranger", 200),
             new Step("joinFetchers", "ann", 200),
+            new Step("joinNeighbors", "ann", 200),
             new Step("getArtifactSequence", "ann", 200),
             new Step("publishVersion", "ann", 403),
             new Step("listArtifacts", "stranger", 200),
