@@ -44,6 +44,11 @@ record Monitor(
         Path storeFolder)
         implements AgentMonitor {
     @Override
+    public Optional<String> site() {
+        return tracker.site();
+    }
+
+    @Override
     public boolean isGatewayRunning() {
         return gateways.isRunning();
     }

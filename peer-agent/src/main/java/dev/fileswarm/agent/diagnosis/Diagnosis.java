@@ -69,8 +69,10 @@ public final class Diagnosis {
             findLimit(measured.bytesPerSecond());
             findMachine();
             loss().ifPresent(findings::add);
-            if (findings.isEmpty()) findings.add(atThem());
         }
+        if (findings.isEmpty() && measured.limitingSite() != null)
+            findings.add(new Finding.SiteLine(measured.limitingSite(), measured.bytesPerSecond()));
+        if (findings.isEmpty() && !useful.isEmpty()) findings.add(atThem());
         if (measured.unheldCount() > 0)
             findings.add(new Finding.NoHolder(measured.firstUnheld(), measured.unheldCount()));
         if (findings.isEmpty()) findings.add(new Finding.Growing(measured.bytesPerSecond()));

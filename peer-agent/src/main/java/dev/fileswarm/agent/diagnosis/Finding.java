@@ -64,6 +64,9 @@ public sealed interface Finding {
      */
     record EverybodyBusy(int holders, int busy, long bytesPerSecond) implements Finding {}
 
+    /** The download keeps up with what enters its site. */
+    record SiteLine(String site, long bytesPerSecond) implements Finding {}
+
     /** Requests are out, and more could be: the rates are still being found. */
     record Growing(long bytesPerSecond) implements Finding {}
 }

@@ -17,6 +17,7 @@ import java.util.List;
  * @param whyNobody why nobody is linked; empty where nothing is known
  * @param writingShare of the time that work on what came took, the share of the disk; the rest is the processor's
  * @param isHeldBack whether it would ask for more, but for the agent's limit
+ * @param limitingSite this machine's site if the download has nearly all that is there; otherwise null
  */
 public record Measurements(
         Stage stage,
@@ -29,13 +30,42 @@ public record Measurements(
         String reaching,
         String whyNobody,
         double writingShare,
-        boolean isHeldBack) {
+        boolean isHeldBack,
+        String limitingSite) {
     /** What a download that runs may be at. */
     public enum Stage {
         PAUSED,
         WITHOUT_MANIFEST,
         FETCHING,
         NAMING
+    }
+
+    /** Of a machine without a site. */
+    public Measurements(
+            Stage stage,
+            long bytesPerSecond,
+            List<SourceMeasurement> sources,
+            List<ChunkIndex> firstUnheld,
+            int unheldCount,
+            PeerName lastOwing,
+            String trackerTrouble,
+            String reaching,
+            String whyNobody,
+            double writingShare,
+            boolean isHeldBack) {
+        this(
+                stage,
+                bytesPerSecond,
+                sources,
+                firstUnheld,
+                unheldCount,
+                lastOwing,
+                trackerTrouble,
+                reaching,
+                whyNobody,
+                writingShare,
+                isHeldBack,
+                null);
     }
 
     public Measurements {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Turns the agent's state into metrics. Their names and labels are a public interface (docs/guides/monitoring.md). */
 public final class AgentMetrics {
@@ -35,13 +36,14 @@ public final class AgentMetrics {
     private final AgentService agent;
     private final AgentMonitor monitor;
     private final BooleanSupplier isOnline;
-    private final Labels site;
+    private final Supplier<Optional<String>> siteName;
 
-    public AgentMetrics(AgentService agent, AgentMonitor monitor, BooleanSupplier isOnline, Optional<String> site) {
+    public AgentMetrics(
+            AgentService agent, AgentMonitor monitor, BooleanSupplier isOnline, Supplier<Optional<String>> siteName) {
         this.agent = agent;
         this.monitor = monitor;
         this.isOnline = isOnline;
-        this.site = site.map(name -> Labels.of("site", name)).orElse(Labels.EMPTY);
+        this.siteName = siteName;
     }
 
     /** The subscriptions that keep the agent from being ready. */
@@ -59,6 +61,7 @@ public final class AgentMetrics {
     }
 
     private List<MetricSnapshot> ofAgent(AgentStatus status, TrafficStatus traffic) {
+        Labels site = siteName.get().map(name -> Labels.of("site", name)).orElse(Labels.EMPTY);
         return List.of(
                 InfoSnapshot.builder()
                         .name("fileswarm_agent")

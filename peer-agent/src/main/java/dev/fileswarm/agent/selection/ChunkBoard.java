@@ -52,6 +52,22 @@ final class ChunkBoard {
         return order.rankOf(chunk.value());
     }
 
+    int chunkAt(int rank) {
+        return order.chunkAt(rank);
+    }
+
+    void copyMissingTo(RankSet ranks) {
+        ranks.clear();
+        ranks.addAll(begunRanks);
+        rarity.addFreshTo(ranks);
+    }
+
+    /** Whether one of these chunks passes the filter, which may be null, and has blocks that can be requested now. */
+    boolean hasFree(RankSet among, RankSet filter) {
+        int fresh = rarity.rarest(among, filter);
+        return (fresh >= 0 && fresh < horizon) || open.firstCommon(among, filter) >= 0;
+    }
+
     boolean isMissing(ChunkIndex chunk) {
         return missing.contains(chunk);
     }
@@ -150,25 +166,26 @@ final class ChunkBoard {
                 && !isInOrder
                 && isBegun(current)
                 && current.hasFree()
-                && peer.holds.contains(current.rank);
+                && peer.holds.contains(current.rank)
+                && peer.isAllowed(current.rank);
         if (canGoOn) return current;
         if (peer.isLed()) return suggestedTo(peer);
-        int rank = open.firstCommon(peer.holds);
-        int fresh = isInOrder || rank < 0 ? rarity.rarest(peer.holds) : -1;
+        int rank = open.firstCommon(peer.holds, peer.allowed);
+        int fresh = isInOrder || rank < 0 ? rarity.rarest(peer.holds, peer.allowed) : -1;
         if (rank < 0 || fresh >= 0 && fresh < rank) rank = fresh;
         if (rank < 0 || isInOrder && rank >= horizon) return null;
         return begin(rank);
     }
 
     private BegunChunk suggestedTo(PeerQueue peer) {
-        int rank = open.firstCommon(peer.suggested);
-        if (rank < 0) rank = rarity.rarest(peer.suggested);
+        int rank = open.firstCommon(peer.suggested, peer.allowed);
+        if (rank < 0) rank = rarity.rarest(peer.suggested, peer.allowed);
         return rank < 0 || !peer.holds.contains(rank) ? null : begin(rank);
     }
 
     /** Whether the peer holds anything that is missing. */
     boolean isUseful(PeerQueue peer) {
-        return rarity.rarest(peer.holds) >= 0 || begunRanks.firstCommon(peer.holds) >= 0;
+        return rarity.rarest(peer.holds, null) >= 0 || begunRanks.firstCommon(peer.holds) >= 0;
     }
 
     /** Whether all that may be asked for now is asked for. */

@@ -47,6 +47,11 @@ final class PeerQueue {
     /** What it wants to be asked for alone; null while it may be asked for anything. */
     RankSet suggested;
 
+    /** The chunks that may be imported from a peer in another site; null for any other peer. */
+    RankSet allowed;
+
+    boolean hasToldMap;
+
     private long ledNanos;
 
     BegunChunk current;
@@ -113,14 +118,28 @@ final class PeerQueue {
         return suggested != null;
     }
 
-    boolean mayBeAskedFor(int rank) {
-        return holds.contains(rank) && (!isLed() || suggested.contains(rank));
+    void allow(RankSet ranks) {
+        allowed = ranks;
+        nothingFoundAt = -1;
     }
 
-    /** A peer that leads and then tells nothing more is asked for whatever it holds. */
-    void endLeadingIfSilent(long nowNanos) {
-        if (!isLed() || !asks.isEmpty() || nowNanos - ledNanos < LEADING_SILENCE_NANOS) return;
+    boolean owesImports() {
+        return allowed != null && !asks.isEmpty();
+    }
+
+    boolean isAllowed(int rank) {
+        return allowed == null || allowed.contains(rank);
+    }
+
+    boolean mayBeAskedFor(int rank) {
+        return holds.contains(rank) && isAllowed(rank) && (!isLed() || suggested.contains(rank));
+    }
+
+    /** A peer that leads and then tells nothing more is asked for whatever it holds. Returns whether that begins now. */
+    boolean endLeadingIfSilent(long nowNanos) {
+        if (!isLed() || !asks.isEmpty() || nowNanos - ledNanos < LEADING_SILENCE_NANOS) return false;
         endLeading();
+        return true;
     }
 
     boolean isComplete() {

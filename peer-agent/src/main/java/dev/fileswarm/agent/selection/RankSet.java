@@ -54,10 +54,16 @@ final class RankSet {
 
     /** The lowest rank in both sets, or -1. */
     int firstCommon(RankSet other) {
+        return firstCommon(other, null);
+    }
+
+    /** The lowest rank in both sets and in the filter, or -1. A null filter passes everything. */
+    int firstCommon(RankSet other, RankSet filter) {
         if (size == 0 || other.size == 0) return -1;
         first();
         for (int word = Math.max(lowestWord, other.lowestWord); word < words.length; word++) {
             long common = words[word] & other.words[word];
+            if (filter != null) common &= filter.words[word];
             if (common != 0) return (word << 6) + Long.numberOfTrailingZeros(common);
         }
         return -1;
@@ -73,6 +79,21 @@ final class RankSet {
             rest = words[word];
         }
         return (word << 6) + Long.numberOfTrailingZeros(rest);
+    }
+
+    void addAll(RankSet other) {
+        for (int word = 0; word < words.length; word++) {
+            size += Long.bitCount(other.words[word] & ~words[word]);
+            words[word] |= other.words[word];
+        }
+        lowestWord = 0;
+    }
+
+    void removeAll(RankSet other) {
+        for (int word = 0; word < words.length; word++) {
+            size -= Long.bitCount(other.words[word] & words[word]);
+            words[word] &= ~other.words[word];
+        }
     }
 
     void clear() {

@@ -25,6 +25,12 @@ final class Rarity {
         return freshByLevel[levelOf(rank)].remove(rank);
     }
 
+    void addFreshTo(RankSet ranks) {
+        for (RankSet fresh : freshByLevel) {
+            if (!fresh.isEmpty()) ranks.addAll(fresh);
+        }
+    }
+
     void gainedHolder(int rank) {
         boolean fresh = removeFresh(rank);
         holders[rank]++;
@@ -42,10 +48,10 @@ final class Rarity {
         return holders[rank];
     }
 
-    /** The rarest fresh chunk among those given, or -1. */
-    int rarest(RankSet among) {
+    /** The rarest fresh chunk among those given that passes the filter, which may be null; or -1. */
+    int rarest(RankSet among, RankSet filter) {
         for (RankSet fresh : freshByLevel) {
-            int rank = fresh.firstCommon(among);
+            int rank = fresh.firstCommon(among, filter);
             if (rank >= 0) return rank;
         }
         return -1;

@@ -20,6 +20,7 @@ import java.util.function.IntConsumer;
  * withdraw. Not thread-safe. Calls that name a peer which has not joined or has left do nothing.
  */
 public final class Selection {
+    private final ChunkLayout layout;
     private final int chunkCount;
     private final ChunkBoard board;
     private final Rarity rarity;
@@ -28,7 +29,11 @@ public final class Selection {
     private final OpenAsks asks;
     private final IdlePeers idlePeers;
 
+    /** Null for a machine without a site. */
+    private SiteImports site;
+
     private Selection(ChunkLayout layout, ChunkBoard board, DownLimit limit) {
+        this.layout = layout;
         this.chunkCount = layout.chunkCount();
         this.board = board;
         this.rarity = board.rarity;
@@ -49,6 +54,21 @@ public final class Selection {
         return new Selection(layout, new ChunkBoard(layout, missing, true, order), limit);
     }
 
+    /** Limits from now on what is requested from other sites. */
+    public void locate(SiteView view, long nowNanos) {
+        if (site == null) site = new SiteImports(view, layout, peers.values(), board, nowNanos);
+        site.update(view, nowNanos);
+    }
+
+    public Optional<SiteImports> site() {
+        return Optional.ofNullable(site);
+    }
+
+    /** Keeps {@link #site} current. {@link #next} does so too. */
+    public void reviewSite(long nowNanos) {
+        if (site != null) site.review(pace.isHeldBack(), nowNanos);
+    }
+
     /** Moves the end of what is asked for in order. */
     public void lookAheadTo(int endChunk) {
         board.lookAheadTo(endChunk);
@@ -65,6 +85,7 @@ public final class Selection {
         demand.chunks().forEach(wanted::add);
         boolean isSwarm = !peers.values().stream().allMatch(PeerQueue::isComplete);
         board.prioritize(isSwarm ? demand.urgent().stream() : demand.chunks());
+        if (site != null) site.invalidate();
         return board.replaceMissing(wanted);
     }
 
@@ -80,12 +101,14 @@ public final class Selection {
     public void join(PeerName name, long nowNanos) {
         peers.putIfAbsent(name, new PeerQueue(name, chunkCount, nowNanos));
         peers.values().forEach(peer -> peer.isOneOf(peers.size()));
+        if (site != null) site.invalidate();
     }
 
     /** The peer is gone: what it owes is asked from others. */
     public void leave(PeerName name) {
         PeerQueue peer = peers.remove(name);
         if (peer == null) return;
+        if (site != null) site.lost(name);
         new ArrayList<>(peer.asks.values()).forEach(asks::close);
         if (!peer.isComplete()) forEachRank(peer, rarity::lostHolder);
     }
@@ -96,6 +119,8 @@ public final class Selection {
         if (peer == null) return;
         if (peer.isComplete()) peer.endLeading();
         else forEachRank(peer, rarity::lostHolder);
+        peer.hasToldMap = true;
+        if (site != null) site.answered(name);
         peer.holds.clear();
         chunks.indexes().forEach(chunk -> peer.holds.add(board.rankOf(new ChunkIndex(chunk))));
         if (!peer.isComplete()) forEachRank(peer, rarity::gainedHolder);
@@ -108,15 +133,23 @@ public final class Selection {
         for (ChunkIndex chunk : chunks) {
             int rank = board.rankOf(chunk);
             if (peer.holds.add(rank)) rarity.gainedHolder(rank);
+            if (site != null && site.gained(peer, rank)) board.begun(chunk).ifPresent(this::withdrawImports);
         }
         if (peer.isComplete()) forEachRank(peer, rarity::lostHolder);
         peer.nothingFoundAt = -1;
+    }
+
+    private void withdrawImports(BegunChunk chunk) {
+        for (OpenAsk ask : List.copyOf(chunk.asks)) {
+            if (!site.isNeighbor(ask.peer.name)) asks.withdraw(ask);
+        }
     }
 
     /** What the peer, who holds more, wants to be asked for alone, besides what it suggested before. */
     public void suggested(PeerName name, List<ChunkIndex> chunks, long nowNanos) {
         PeerQueue peer = peers.get(name);
         if (peer == null || board.isInOrder) return;
+        if (site != null && !peer.isLed()) site.invalidate();
         List<ChunkIndex> missing = chunks.stream().filter(board::isMissing).toList();
         peer.suggested(missing.stream().map(board::rankOf).toList(), nowNanos);
         missing.forEach(chunk -> board.begun(chunk).ifPresent(begun -> takeFromUnproven(begun, peer)));
@@ -148,6 +181,7 @@ public final class Selection {
         OpenAsk ask = openAsk(name, askNumber);
         if (ask != null) ask.peer.delivered(ask, run.endBlock(), nowNanos);
         else showedLife(name, nowNanos);
+        if (site != null) site.received(name, layout.lengthOf(run), nowNanos);
         if (board.isMissing(run.chunk()) && !written.isEmpty()) {
             BegunChunk chunk = board.begin(run.chunk());
             chunk.received(name, written);
@@ -213,13 +247,14 @@ public final class Selection {
 
     /** What to ask and to withdraw now. */
     public List<Step> next(long nowNanos) {
-        pace.beginRound();
         for (PeerQueue peer : peers.values()) {
-            peer.endLeadingIfSilent(nowNanos);
+            if (peer.endLeadingIfSilent(nowNanos) && site != null) site.invalidate();
             if (!peer.hasStalled(nowNanos)) continue;
             List.copyOf(peer.asks.values()).forEach(asks::withdraw);
             peer.stalled(nowNanos);
         }
+        reviewSite(nowNanos);
+        pace.beginRound();
         List<Step> steps = asks.takeWithdrawn();
         List<PeerQueue> hungry = new ArrayList<>(peers.values());
         hungry.removeIf(peer -> peer.nothingFoundAt == board.supply());
@@ -248,8 +283,9 @@ public final class Selection {
         return pace.isHeldBack();
     }
 
-    /** How many of the missing chunks no joined peer holds. */
+    /** How many of the missing chunks no joined peer holds; none while neighbors import them. */
     public int chunksWithoutHolder() {
+        if (site != null && !site.needsOtherSites()) return 0;
         if (peers.values().stream().anyMatch(PeerQueue::isComplete)) return 0;
         return board.chunksWithoutPartialHolder();
     }

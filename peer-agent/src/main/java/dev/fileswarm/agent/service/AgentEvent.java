@@ -15,6 +15,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = AgentEvent.Offered.class, name = "offered"),
     @JsonSubTypes.Type(value = AgentEvent.Refused.class, name = "refused"),
     @JsonSubTypes.Type(value = AgentEvent.Progress.class, name = "progress"),
+    @JsonSubTypes.Type(value = AgentEvent.Imported.class, name = "imported"),
     @JsonSubTypes.Type(value = AgentEvent.Note.class, name = "note")
 })
 public sealed interface AgentEvent {
@@ -69,6 +70,9 @@ public sealed interface AgentEvent {
                     state, bytes, totalBytes, bytesPerSecond, secondsLeft, peers, waitingFor, complete, total);
         }
     }
+
+    /** More bytes have come from other sites; negative if their sender has turned out to be a neighbor. Commands do not print it. */
+    record Imported(long bytes) implements AgentEvent {}
 
     /** Something worth a line: a peer that was lost, blamed or found. */
     record Note(String text) implements AgentEvent {}

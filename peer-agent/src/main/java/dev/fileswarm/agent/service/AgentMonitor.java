@@ -14,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public interface AgentMonitor {
+    /** The site that the tracker has on record for this machine, from its setting or its invitation. */
+    Optional<String> site();
+
     boolean isGatewayRunning();
 
     /** Returns the space that the gateway's cache takes, or 0 while no gateway runs. */

@@ -16,7 +16,7 @@ import java.util.List;
  * @param limitBytesPerSecond the limit that was set
  * @param percent of time, or of datagrams
  * @param seconds of silence, or of a round trip
- * @param why what lies behind it, for people
+ * @param why what lies behind it, for people; for {@code site-line}, the name of the site
  */
 public record Bound(
         String bound,
@@ -46,6 +46,7 @@ public record Bound(
     public static final String LOSS = "loss";
     public static final String LINK = "link";
     public static final String EVERYBODY_BUSY = "everybody-busy";
+    public static final String SITE_LINE = "site-line";
     public static final String GROWING = "growing";
 
     static Bound of(Finding finding) {
@@ -76,6 +77,8 @@ public record Bound(
             case Finding.EverybodyBusy(int holders, int busy, long rate) ->
                 new Bound(
                         EVERYBODY_BUSY, List.of(), List.of(), holders, rate, null, 100.0 * busy / holders, null, null);
+            case Finding.SiteLine(String site, long rate) ->
+                new Bound(SITE_LINE, List.of(), List.of(), null, rate, null, null, null, site);
             case Finding.Growing(long rate) ->
                 new Bound(GROWING, List.of(), List.of(), null, rate, null, null, null, null);
         };

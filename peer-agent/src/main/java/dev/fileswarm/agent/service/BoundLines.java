@@ -49,6 +49,9 @@ public final class BoundLines {
                 "the link to " + names(bound.peers()) + ", which alone has what is missing: "
                         + Count.rate(bound.bytesPerSecond()) + answer(bound);
             case Bound.EVERYBODY_BUSY -> everybodyBusy(bound);
+            case Bound.SITE_LINE ->
+                "the line into site " + bound.why() + ", or the senders beyond it: "
+                        + Count.rate(bound.bytesPerSecond()) + "; what is missing is not in the site yet";
             case Bound.GROWING -> "nothing yet: rates are still being found";
             default -> bound.bound(); // of a newer agent
         };

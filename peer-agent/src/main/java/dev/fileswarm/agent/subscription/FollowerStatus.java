@@ -19,9 +19,14 @@ final class FollowerStatus {
      *
      * @param goal null while the tag is unknown
      * @param refused the tracker's last assignment if it failed verification; the progress then says why
+     * @param importedBytes what has come from other sites since the goal's tag move
      */
     record Snapshot(
-            @Nullable Goal goal, @Nullable Assignment refused, SubscriberProgress progress, List<Leftover> leftovers) {}
+            @Nullable Goal goal,
+            @Nullable Assignment refused,
+            SubscriberProgress progress,
+            List<Leftover> leftovers,
+            long importedBytes) {}
 
     private final Runnable onChange;
 
@@ -48,6 +53,9 @@ final class FollowerStatus {
     private boolean isStopping;
 
     @GuardedBy("this")
+    private long importedBytes;
+
+    @GuardedBy("this")
     private List<Leftover> leftovers = List.of();
 
     /** Names the missing files while they are being restored; otherwise null. */
@@ -68,6 +76,7 @@ final class FollowerStatus {
         if (refused == null && Objects.equals(next, goal)) return;
         refused = null;
         if (next == null || goal == null || !next.isSameTry(goal)) progress = SubscriberProgress.waiting(null);
+        if (next == null || goal == null || next.counter() != goal.counter()) importedBytes = 0;
         goal = next;
         isNew = true;
         goalChanged();
@@ -157,6 +166,10 @@ final class FollowerStatus {
         if (restoring == null && needs(version)) set(next);
     }
 
+    synchronized void countImported(ArtifactVersion version, long bytes) {
+        if (needs(version)) importedBytes = Math.max(0, importedBytes + bytes);
+    }
+
     /** Whether the newest goal is shown as live. */
     synchronized boolean isLive() {
         return progress.state() == SubscriberProgress.State.LIVE;
@@ -170,6 +183,11 @@ final class FollowerStatus {
     }
 
     synchronized Snapshot snapshot() {
-        return new Snapshot(goal, refused, refused == null ? progress : SubscriberProgress.failed(refusal), leftovers);
+        return new Snapshot(
+                goal,
+                refused,
+                refused == null ? progress : SubscriberProgress.failed(refusal),
+                leftovers,
+                importedBytes);
     }
 }

@@ -74,10 +74,11 @@ final class Reporter {
         Assignment refused = status.refused();
         if (refused != null) {
             return Optional.of(reportOf(follower, refused.move().counter(), refused.attempt(), status.progress())
-                    .withHighestVersion(artifacts.highestNumber(follower.reference())));
+                    .withOptional(artifacts.highestNumber(follower.reference()), null));
         }
         return Optional.ofNullable(status.goal())
-                .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), status.progress()));
+                .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), status.progress())
+                        .withOptional(null, status.importedBytes()));
     }
 
     private static SubscriberReport reportOf(

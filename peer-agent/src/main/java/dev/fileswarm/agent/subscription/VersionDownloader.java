@@ -73,6 +73,7 @@ final class VersionDownloader implements KeptVersions.Downloader {
     }
 
     private void on(AgentEvent event) {
+        if (event instanceof AgentEvent.Imported(long bytes)) status.countImported(version, bytes);
         if (event instanceof AgentEvent.Hashing) advancedNanos = System.nanoTime();
         if (!(event instanceof AgentEvent.Progress progress)) return;
         if (progress.bytes() != doneBytes) advancedNanos = System.nanoTime();

@@ -14,6 +14,7 @@ import java.util.List;
  * @param addresses where this peer is listed; null from a tracker that does not tell
  * @param agentVersion the version on this peer's record; empty for none, null from a tracker that stores no versions
  * @param readersVersion changes with the readers of any artifact; null from a tracker without private artifacts
+ * @param site this machine's; null if it has none
  */
 public record Lease(
         Instant leaseUntil,
@@ -26,4 +27,5 @@ public record Lease(
         Instant credentialExpiresAt,
         List<PeerEndpoint> addresses,
         String agentVersion,
-        Long readersVersion) {}
+        Long readersVersion,
+        String site) {}

@@ -16,6 +16,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * @param liveVersion the version that the subscriber runs; null for none
  * @param bytesReceived the part of the version that came over the network
  * @param reason why the subscriber waits or has failed; untrusted text that may have several lines
+ * @param bytesImported what came from other sites; null if the subscriber's agent has not said
  */
 @NullMarked
 public record Subscriber(
@@ -31,7 +32,9 @@ public record Subscriber(
         @Nullable Long bytesPerSecond,
         @Nullable Long bytesReceived,
         @Nullable String reason,
-        @Nullable Instant updatedAt) {
+        @Nullable Instant updatedAt,
+        @Nullable String site,
+        @Nullable Long bytesImported) {
     public Subscriber {
         Required.field("peer", peer);
         Required.field("state", state);

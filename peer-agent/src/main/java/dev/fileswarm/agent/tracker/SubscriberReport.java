@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param counter with {@code attempt}, that of the {@link Assignment} which the state refers to
  * @param highestVersion the highest version number that the subscriber has verified; only for a move that it refuses
+ * @param bytesImported what came from other sites
  */
 @NullMarked
 public record SubscriberReport(
@@ -26,7 +27,8 @@ public record SubscriberReport(
         long bytesPerSecond,
         long bytesReceived,
         @Nullable String reason,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long highestVersion) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long highestVersion,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long bytesImported) {
     /** The tracker's limit, in characters. */
     public static final int MAX_REASON_LENGTH = 2_000;
 
@@ -56,10 +58,12 @@ public record SubscriberReport(
                 bytesPerSecond,
                 bytesReceived,
                 reason,
+                null,
                 null);
     }
 
-    public SubscriberReport withHighestVersion(@Nullable Long number) {
+    /** Sets the fields that only some trackers take. */
+    public SubscriberReport withOptional(@Nullable Long highestVersion, @Nullable Long bytesImported) {
         return new SubscriberReport(
                 owner,
                 name,
@@ -73,6 +77,7 @@ public record SubscriberReport(
                 bytesPerSecond,
                 bytesReceived,
                 reason,
-                number);
+                highestVersion,
+                bytesImported);
     }
 }

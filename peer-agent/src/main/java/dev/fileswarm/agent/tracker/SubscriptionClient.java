@@ -43,14 +43,18 @@ public final class SubscriptionClient {
 
     /** Leaves out what the tracker's release does not know. */
     public void report(List<SubscriberReport> reports) throws TrackerException {
-        List<SubscriberReport> basic =
-                reports.stream().map(report -> report.withHighestVersion(null)).toList();
+        boolean takesHighest = reports.stream().anyMatch(report -> report.highestVersion() != null)
+                && tracker.supports(TrackerFeature.HIGHEST_VERSION);
+        boolean hasSite = tracker.site().isPresent();
         try {
-            send(basic.equals(reports) || tracker.supports(TrackerFeature.HIGHEST_VERSION) ? reports : basic);
+            send(reports.stream()
+                    .map(report -> report.withOptional(
+                            takesHighest ? report.highestVersion() : null, hasSite ? report.bytesImported() : null))
+                    .toList());
         } catch (TrackerProblemException e) {
             // During an upgrade, two requests may reach trackers of different releases.
             if (!e.is(ProblemCode.UNKNOWN_FIELD)) throw e;
-            send(basic);
+            send(reports.stream().map(report -> report.withOptional(null, null)).toList());
         }
     }
 

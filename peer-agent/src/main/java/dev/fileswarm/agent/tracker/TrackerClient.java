@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JavaType;
 
@@ -37,6 +38,7 @@ public final class TrackerClient implements AutoCloseable {
     private static final JavaType OFFERED = Json.type(OfferResults.class);
 
     private final TrackerHttp http;
+    private volatile String site;
     private final PeopleClient people = new PeopleClient(this);
     private final ArtifactClient artifacts = new ArtifactClient(this);
     private final SubscriptionClient subscriptions = new SubscriptionClient(this);
@@ -219,7 +221,13 @@ public final class TrackerClient implements AutoCloseable {
         return renewed(post("/peers/" + Query.segment(self) + "/heartbeat", Map.of(), LEASE));
     }
 
+    /** This machine's site, as the tracker last named it. Only trackers with the feature {@code sites} name one. */
+    public Optional<String> site() {
+        return Optional.ofNullable(site);
+    }
+
     private Lease renewed(Lease lease) {
+        site = lease.site();
         if (lease.leaseUntil() != null) clock.synchronize(lease.leaseUntil().minusNanos(PresenceState.LEASE_NANOS));
         return lease;
     }
@@ -276,6 +284,7 @@ public final class TrackerClient implements AutoCloseable {
                 : chunks.stream().map(ChunkIndex::toString).collect(Collectors.joining(","));
         Query query = new Query("/contents/" + Query.segment(content) + "/holders");
         HoldersBody body = get(query.with("chunks", list).with("limit", limit), HOLDERS);
+        site = body.site();
         return body.toHolders(content);
     }
 

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.transfer.SimulatedEnd;
 import dev.fileswarm.agent.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** One direction of a link: frames leave one side in order, and arrive at the other in that order. */
 final class Channel {
@@ -15,6 +16,8 @@ final class Channel {
     private final Agenda agenda;
     private final Uplink up;
     private final Downlink down;
+    private final Site fromSite;
+    private final Site toSite;
     private final Traffic traffic;
     private final long delayNanos;
     private final long windowBytes;
@@ -31,18 +34,23 @@ final class Channel {
             SimulatedEnd from,
             SimulatedEnd to,
             Agenda agenda,
-            Uplink up,
-            Downlink down,
+            SimulatedPeer sender,
+            SimulatedPeer receiver,
             Traffic traffic,
             long delayNanos) {
         this.from = from;
         this.to = to;
         this.agenda = agenda;
-        this.up = up;
-        this.down = down;
+        this.up = sender.up;
+        this.fromSite = sender.site;
+        this.toSite = receiver.site;
+        this.down = receiver.down;
         this.traffic = traffic;
         this.delayNanos = delayNanos;
-        this.windowBytes = BUFFER_BYTES + (long) (up.bytesPerSecond() * 2 * delayNanos / 1e9);
+        this.windowBytes = fromSite != toSite
+                ? Site.WINDOW_BYTES
+                        + (long) (Math.min(up.bytesPerSecond(), toSite.bytesPerSecond) * 2 * Site.DELAY_NANOS / 1e9)
+                : BUFFER_BYTES + (long) (up.bytesPerSecond() * 2 * delayNanos / 1e9);
     }
 
     /** There is something to send; it goes after what happens now is over. */
@@ -75,10 +83,22 @@ final class Channel {
         if (isCut) return;
         traffic.sent(frames);
         bytesUnderWay += bytes;
-        long arrival = down.arrivalNanos(sinceNanos + delayNanos, agenda.nowNanos() + delayNanos, bytes);
-        lastArrivalNanos = Math.max(arrival, lastArrivalNanos);
-        agenda.at(lastArrivalNanos, () -> arrived(frames, bytes));
+        long tookNanos = agenda.nowNanos() - sinceNanos;
+        carry(frames, bytes, () -> {
+            long lastNanos = agenda.nowNanos() + delayNanos;
+            return down.arrivalNanos(lastNanos - tookNanos, lastNanos, bytes);
+        });
         sendShort();
+    }
+
+    /** Takes frames to the receiver's site, and there asks when they arrive. */
+    private void carry(List<Frame> frames, long bytes, LongSupplier arrivalNanos) {
+        Runnable lastHop = () -> {
+            lastArrivalNanos = Math.max(arrivalNanos.getAsLong(), lastArrivalNanos);
+            agenda.at(lastArrivalNanos, () -> arrived(frames, bytes));
+        };
+        if (fromSite == toSite) lastHop.run();
+        else fromSite.send(bytes, toSite, lastHop);
     }
 
     private void arrived(List<Frame> frames, long bytes) {
@@ -109,9 +129,6 @@ final class Channel {
         long bytes = traffic.sent(frames);
         up.alsoSent(bytes);
         bytesUnderWay += bytes;
-        long leftNanos = agenda.nowNanos() + up.nanosFor(bytes);
-        lastArrivalNanos = Math.max(leftNanos + delayNanos, lastArrivalNanos);
-        List<Frame> sent = frames;
-        agenda.at(lastArrivalNanos, () -> arrived(sent, bytes));
+        carry(frames, bytes, () -> agenda.nowNanos() + up.nanosFor(bytes) + delayNanos);
     }
 }

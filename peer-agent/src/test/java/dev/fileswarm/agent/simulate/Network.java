@@ -118,7 +118,7 @@ final class Network {
     }
 
     void finished(SimulatedPeer peer) {
-        finishedCount++;
+        if (!peer.isFaulty) finishedCount++;
     }
 
     void blamed(SimulatedPeer by, PeerName peer) {
@@ -140,8 +140,8 @@ final class Network {
         owners.put(near, from);
         owners.put(far, to);
         long delayNanos = from.delayNanos + to.delayNanos;
-        Channel there = new Channel(near, far, agenda, from.up, to.down, traffic, delayNanos);
-        Channel back = new Channel(far, near, agenda, to.up, from.down, traffic, delayNanos);
+        Channel there = new Channel(near, far, agenda, from, to, traffic, delayNanos);
+        Channel back = new Channel(far, near, agenda, to, from, traffic, delayNanos);
         from.channels.put(near, there);
         to.channels.put(far, back);
         opening.put(new Pair(from.name, to.name), near);

@@ -14,6 +14,7 @@ import java.util.Locale;
  * @param tookSeconds of the processor
  * @param blamedHonest how often an honest peer was blamed for what it gave
  * @param seedCopies how many times the file the first holder sent
+ * @param siteCopies how many times the file entered a site, at most
  */
 record Result(
         Scenario scenario,
@@ -27,13 +28,14 @@ record Result(
         long duplicateBytes,
         long lateBytes,
         double seedCopies,
+        double siteCopies,
         int blamedHonest,
         int blamedHostile,
         int links,
         long events,
         double tookSeconds) {
     static final String HEADING = String.format(
-            "%-34s %5s %8s %6s %6s %7s %8s %8s %6s %6s %7s %7s %7s",
+            "%-34s %5s %8s %6s %6s %7s %8s %8s %6s %6s %7s %7s %7s %7s",
             "scenario",
             "seed",
             "bound s",
@@ -45,6 +47,7 @@ record Result(
             "have %",
             "Jain",
             "seed x",
+            "site x",
             "links",
             "took s");
 
@@ -78,7 +81,7 @@ record Result(
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%-34s %5d %8.2f %6.3f %6.3f %7.3f %8.3f %8.3f %6.3f %6.4f %7.2f %7d %7.1f",
+                "%-34s %5d %8.2f %6.3f %6.3f %7.3f %8.3f %8.3f %6.3f %6.4f %7.2f %7.2f %7d %7.1f",
                 scenario.title,
                 scenario.seed,
                 boundSeconds,
@@ -90,6 +93,7 @@ record Result(
                 100.0 * haveBytes / blockBytes,
                 fairness(),
                 seedCopies,
+                siteCopies,
                 links,
                 tookSeconds);
     }

@@ -1,11 +1,21 @@
 package dev.fileswarm.agent.simulate;
 
 import dev.fileswarm.agent.model.ChunkLayout;
+import java.util.Locale;
 
 /** A swarm to simulate: one holder of a file, and peers who want it. Each method changes one thing and returns this. */
 final class Scenario {
     static final double BYTES_PER_MBIT = 125_000;
     static final long MIB = 1 << 20;
+
+    /** What is wrong with the first machines of the first site, which are its importers. */
+    enum Fault {
+        KILLED,
+        PAUSED,
+        SLOW,
+        SLOW_UPLOAD,
+        EARLIER_AGENT
+    }
 
     final int peers;
     String title;
@@ -20,6 +30,12 @@ final class Scenario {
     double churnShare;
     int liars;
     int stallers;
+    int sites;
+    double line;
+    boolean hasSiteNames = true;
+    boolean isSeedInFirstSite;
+    Fault fault;
+    int faulty;
     /** Within which time all have begun. */
     long arriveMillis = 100;
     /** How long what happens to a peer is gathered before it thinks: 0 if it thinks about everything at once. */
@@ -79,6 +95,35 @@ final class Scenario {
         liars = lying;
         stallers = stalling;
         return this;
+    }
+
+    /** Deals the peers out to sites with lines of this rate. The seed has a site of its own. */
+    Scenario sites(int count, double lineMbit) {
+        sites = count;
+        line = lineMbit * BYTES_PER_MBIT;
+        return this;
+    }
+
+    Scenario withoutSiteNames() {
+        hasSiteNames = false;
+        return titled(title + ", no names");
+    }
+
+    Scenario seedInFirstSite() {
+        isSeedInFirstSite = true;
+        return titled(title + ", seed inside");
+    }
+
+    Scenario fault(Fault kind, int machines) {
+        fault = kind;
+        faulty = machines;
+        return titled(title + ", " + machines + " "
+                + kind.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+
+    /** Returns the peer's fault, or null. */
+    Fault faultOf(int peer) {
+        return sites > 0 && peer % sites == 0 && peer / sites < faulty ? fault : null;
     }
 
     Scenario arriveWithin(long millis) {

@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -34,6 +35,32 @@ final class Simulate {
         SETS.put("300", () -> Scenario.of(300, 256).coarse(20, 1));
         SETS.put("1000", () -> Scenario.of(1_000, 1_024).coarse(20, 4));
         SETS.put("10000", () -> Scenario.of(10_000, 1_024).chunks(1 << 20).coarse(50, 4));
+        putWithVariants("offices", Simulate::offices);
+        putWithVariants("zones", Simulate::zones);
+        SETS.put("3sites", () -> Scenario.of(60, 128).sites(3, 16).coarse(20, 1).titled("3 sites of 20"));
+        SETS.put(
+                "10sites",
+                () -> Scenario.of(1_000, 128).sites(10, 16).coarse(50, 1).titled("10 sites of 100"));
+    }
+
+    private static void putWithVariants(String name, Supplier<Scenario> base) {
+        SETS.put(name, base);
+        SETS.put(name + "-unnamed", () -> base.get().withoutSiteNames());
+        SETS.put(name + "-inside", () -> base.get().seedInFirstSite());
+        for (Scenario.Fault fault : Scenario.Fault.values())
+            SETS.put(
+                    name + "-" + fault.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    () -> base.get().fault(fault, 1));
+    }
+
+    /** Three sites of four machines, whose lines are the limit. */
+    static Scenario offices() {
+        return Scenario.of(12, 128).rates(200, 200).sites(3, 16).coarse(8, 1).titled("offices");
+    }
+
+    /** Three sites of four machines, whose own uplinks are the limit. */
+    static Scenario zones() {
+        return Scenario.of(12, 128).rates(16, 32).sites(3, 1_000).coarse(8, 1).titled("zones");
     }
 
     private Simulate() {}

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.simulate;
 import dev.fileswarm.agent.download.engine.DialFailedException;
 import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.MadeUpContent;
+import dev.fileswarm.agent.download.engine.SiteQuery;
 import dev.fileswarm.agent.download.engine.SteppedDownload;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** One agent: its links, what it serves, and its download. */
 final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
@@ -49,6 +51,16 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
     final Downlink down;
     final long delayNanos;
     final Conduct conduct;
+
+    /** Null in a scenario without sites. */
+    Site site;
+
+    /** Whether it never asks for its neighbors, like an earlier agent. */
+    boolean ignoresSite = true;
+
+    /** Whether the simulation ends without it. */
+    boolean isFaulty;
+
     final Map<PeerName, SimulatedEnd> links = new LinkedHashMap<>();
     /** In the order of linking: an order by identity hashes would not be the same again for the same seed. */
     final Map<SimulatedEnd, Channel> channels = new LinkedHashMap<>();
@@ -149,18 +161,28 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
         new ArrayList<>(channels.keySet()).forEach(network::cut);
     }
 
+    /** Stops downloading, and keeps its links. */
+    void pause() {
+        if (download != null) download.abandon();
+    }
+
     void tickLinks() {
         List.copyOf(channels.keySet()).forEach(SimulatedEnd::tick);
         leading.tick();
     }
 
     /** As {@code HolderFinder} does. */
-    private void find(SimulatedTracker tracker, ChunkSet missing) {
+    private void find(SimulatedTracker tracker, ChunkSet missing, Optional<SiteQuery> query) {
         if (download == null) return;
         List<PeerName> holders = tracker.find(name, missing);
         List<PeerName> fetchers = new ArrayList<>(tracker.joinFetchers(name));
         fetchers.removeAll(holders);
-        download.found(holders, fetchers);
+        List<PeerName> found =
+                Stream.concat(holders.stream(), fetchers.stream()).toList();
+        download.found(
+                holders,
+                fetchers,
+                query.filter(_ -> !ignoresSite).map(asked -> tracker.neighbors(name, asked, found, nowNanos())));
     }
 
     /** The link that was dialled, or was there, is open. */
@@ -290,8 +312,8 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
     }
 
     @Override
-    public void find(ChunkSet missing) {
-        after(network.trackerNanos(), () -> find(network.tracker(), missing));
+    public void find(ChunkSet missing, Optional<SiteQuery> query) {
+        after(network.trackerNanos(), () -> find(network.tracker(), missing, query));
     }
 
     @Override

@@ -1,17 +1,22 @@
 package dev.fileswarm.agent.simulate;
 
+import dev.fileswarm.agent.download.engine.SiteQuery;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.selection.SiteView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Knows who announced what, as the tracker does, and answers who holds chunks. */
 final class SimulatedTracker {
@@ -29,6 +34,15 @@ final class SimulatedTracker {
     private static final int MAX_FETCHERS = 20;
     private static final int MAX_ASKS = 500;
     private static final int COMPLETE_ONES = 8;
+
+    private static final int IMPORTERS = 4;
+    private static final int SITE_HOLDERS = 8;
+    private static final long REMEMBERED_NANOS = 30 * Agenda.SECOND;
+
+    private final Map<PeerName, Site> sites = new HashMap<>();
+
+    /** When each of a site's downloaders asked last, in the order of their first questions. */
+    private final Map<Site, Map<PeerName, Long>> downloaders = new HashMap<>();
 
     private final Random random;
     private final int chunkCount;
@@ -85,6 +99,33 @@ final class SimulatedTracker {
                 .filter(peer -> !peer.equals(asking) && online.get(peer))
                 .limit(MAX_FETCHERS)
                 .toList();
+    }
+
+    void place(PeerName peer, Site site) {
+        sites.put(peer, site);
+    }
+
+    /** A killed importer stays listed until it is forgotten, as it does while its lease lasts. */
+    SiteView neighbors(PeerName asking, SiteQuery query, List<PeerName> found, long nowNanos) {
+        Site site = sites.get(asking);
+        Predicate<PeerName> isNeighbor = peer -> sites.get(peer) == site && !peer.equals(asking);
+        Map<PeerName, Long> asked = downloaders.computeIfAbsent(site, _ -> new LinkedHashMap<>());
+        asked.put(asking, nowNanos);
+        asked.values().removeIf(nanos -> nowNanos - nanos > REMEMBERED_NANOS);
+        List<PeerName> importers = asked.keySet().stream().limit(IMPORTERS).toList();
+        List<PeerName> near = importers.contains(asking)
+                ? names.stream().filter(isNeighbor).filter(online::get).toList()
+                : List.of();
+        List<PeerName> holders = new HolderChoice(ChunkSet.all(chunkCount))
+                .choose(maps(near), SITE_HOLDERS, random).stream()
+                        .map(near::get)
+                        .toList();
+        List<PeerName> others = new ArrayList<>(asked.keySet());
+        Collections.shuffle(others, random);
+        Set<PeerName> neighbors = new LinkedHashSet<>(others.subList(0, Math.min(MAX_FETCHERS, others.size())));
+        List.of(importers, holders, found, new TreeSet<>(query.linked())).forEach(neighbors::addAll);
+        neighbors.removeIf(isNeighbor.negate());
+        return new SiteView(site.name, asking, importers, Set.copyOf(holders), neighbors);
     }
 
     private List<PeerName> candidates(HolderChoice choice) {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.simulate;
 import dev.fileswarm.agent.download.engine.MadeUpContent;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.simulate.Scenario.Fault;
 import dev.fileswarm.agent.simulate.SimulatedPeer.Conduct;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -15,6 +16,9 @@ final class Simulation {
     private static final ThreadMXBean CPU = ManagementFactory.getThreadMXBean();
     private static final long LINK_TICK_NANOS = Agenda.SECOND;
 
+    private static final double SLOW_BYTES_PER_SECOND = 0.5 * Scenario.BYTES_PER_MBIT;
+
+    private final List<Site> sites = new ArrayList<>();
     private final Scenario scenario;
     private final Agenda agenda = new Agenda();
     private final Traffic traffic = new Traffic();
@@ -40,11 +44,32 @@ final class Simulation {
             double factor = isSlow ? scenario.slowFactor : 1;
             ups.add(scenario.up * factor);
             leastDown = Math.min(leastDown, scenario.down * factor);
-            peers.add(
-                    peer("p" + i, scenario.up * factor, scenario.down * factor, Conduct.HONEST, ChunkSet.none(chunks)));
+            Fault fault = scenario.faultOf(i);
+            double up =
+                    fault == Fault.SLOW || fault == Fault.SLOW_UPLOAD ? SLOW_BYTES_PER_SECOND : scenario.up * factor;
+            double down = fault == Fault.SLOW ? SLOW_BYTES_PER_SECOND : scenario.down * factor;
+            peers.add(peer("p" + i, up, down, Conduct.HONEST, ChunkSet.none(chunks)));
         }
         for (int i = 0; i < scenario.liars; i++) hostile("liar" + i, Conduct.LIES);
         for (int i = 0; i < scenario.stallers; i++) hostile("staller" + i, Conduct.STALLS);
+        if (scenario.sites > 0) placeInSites();
+    }
+
+    private void placeInSites() {
+        for (int i = 0; i < scenario.sites; i++) sites.add(new Site("site" + i, scenario.line, agenda));
+        seed.site = scenario.isSeedInFirstSite ? sites.getFirst() : new Site("origin", scenario.line, agenda);
+        tracker.place(seed.name, seed.site);
+        long faultNanos = (long) (boundSeconds() / 3 * Agenda.SECOND);
+        for (int i = 0; i < peers.size(); i++) {
+            SimulatedPeer peer = peers.get(i);
+            Fault fault = scenario.faultOf(i);
+            peer.site = sites.get(i % sites.size());
+            peer.ignoresSite = !scenario.hasSiteNames || fault == Fault.EARLIER_AGENT;
+            peer.isFaulty = fault != null && fault != Fault.EARLIER_AGENT;
+            tracker.place(peer.name, peer.site);
+            if (fault == Fault.KILLED) agenda.at(faultNanos, peer::goOffline);
+            if (fault == Fault.PAUSED) agenda.at(faultNanos, peer::pause);
+        }
     }
 
     /** @param maxSeconds of virtual time */
@@ -61,12 +86,13 @@ final class Simulation {
         for (SimulatedPeer peer : peers) {
             long arrive = (long) (random.nextDouble() * scenario.arriveMillis * Agenda.MILLI);
             long peerSeed = random.nextLong();
-            agenda.at(arrive, () -> peer.comeOnline(pauseNanos, peerSeed));
+            agenda.at(peer.isFaulty ? 0 : arrive, () -> peer.comeOnline(pauseNanos, peerSeed));
         }
         planChurn(pauseNanos);
         agenda.after(LINK_TICK_NANOS, this::tickLinks);
         if (scenario.isCurvePrinted) agenda.after(Curve.PAUSE_NANOS, () -> draw(new Curve(seed, peers)));
-        while (network.finishedCount() < peers.size()) {
+        long awaited = peers.stream().filter(peer -> !peer.isFaulty).count();
+        while (network.finishedCount() < awaited) {
             if (!agenda.step(maxSeconds * Agenda.SECOND)) throw new AssertionError(unfinished(maxSeconds));
         }
     }
@@ -102,6 +128,7 @@ final class Simulation {
                 scenario,
                 boundSeconds(),
                 peers.stream()
+                        .filter(peer -> !peer.isFaulty)
                         .mapToDouble(peer -> peer.finishedNanos() / 1e9)
                         .sorted()
                         .toArray(),
@@ -113,6 +140,7 @@ final class Simulation {
                 peers.stream().mapToLong(SimulatedPeer::duplicateBytes).sum(),
                 peers.stream().mapToLong(SimulatedPeer::lateBytes).sum(),
                 (double) seed.sentBlockBytes() / bytes,
+                (double) sites.stream().mapToLong(Site::enteredBytes).max().orElse(0) / bytes,
                 network.blamedHonest(),
                 network.blamedHostile(),
                 network.linkCount(),
@@ -125,7 +153,9 @@ final class Simulation {
         double bytes = scenario.layout.sizeBytes();
         double ownUp = ups.stream().mapToDouble(Double::doubleValue).sum();
         double all = scenario.peers * bytes / (scenario.seedUp + ownUp);
-        return Math.max(Math.max(bytes / scenario.seedUp, bytes / leastDown), all);
+        return Math.max(
+                Math.max(bytes / scenario.seedUp, bytes / leastDown),
+                Math.max(all, scenario.sites > 0 ? bytes / scenario.line : 0));
     }
 
     private String unfinished(long maxSeconds) {

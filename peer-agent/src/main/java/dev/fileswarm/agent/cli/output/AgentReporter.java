@@ -25,13 +25,15 @@ public final class AgentReporter implements AgentListener {
 
     @Override
     public void on(AgentEvent event) {
-        if (output.isJson()) output.event(typeOf(event), RecordFields.of((Record) event));
+        if (output.isJson() && !(event instanceof AgentEvent.Imported))
+            output.event(typeOf(event), RecordFields.of((Record) event));
         switch (event) {
             case AgentEvent.Hashing hashing ->
                 output.progress("hashing " + hashing.file(), hashing.bytes(), hashing.totalBytes());
             case AgentEvent.Offered offered -> offered(offered);
             case AgentEvent.Refused refused -> refused(refused);
             case AgentEvent.Progress progress -> meter.update(progress);
+            case AgentEvent.Imported _ -> {}
             case AgentEvent.Note note -> meter.noteOnce(note.text());
         }
     }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.selection.QueueState;
 import dev.fileswarm.agent.selection.Selection;
+import dev.fileswarm.agent.selection.SiteImports;
 import dev.fileswarm.agent.transfer.Carried;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
 /** What a download tells of itself: how far it is, what it waits for, what it came to. */
 final class Account {
     private static final int MAX_NAMED_CHUNKS = 10;
+    private static final int CHUNKS_IN_FLIGHT = 2;
+    private static final int SECONDS_BEHIND = 2;
 
     private final WantedChunks chunks;
     private final Selection selection;
@@ -70,7 +73,19 @@ final class Account {
                 sources.reaching(),
                 sources.whyNobody(),
                 writingShare,
-                selection.isHeldBack());
+                selection.isHeldBack(),
+                limitingSite(nowNanos));
+    }
+
+    /** The site's name if data keeps entering it, and this machine is at most a few seconds behind; otherwise null. */
+    private String limitingSite(long nowNanos) {
+        SiteImports site = selection.site().orElse(null);
+        if (site == null || site.absentChunks() == 0 || !site.isReceiving(nowNanos)) return null;
+        long chunksBehind = chunks.missing().size() - site.absentChunks();
+        long chunkBytes = chunks.wantedBytes() / Math.max(1, chunks.wantedCount());
+        boolean keepsUp =
+                (chunksBehind - CHUNKS_IN_FLIGHT) * chunkBytes <= SECONDS_BEHIND * tally.bytesPerSecond(nowNanos);
+        return keepsUp ? site.view().name() : null;
     }
 
     private static SourceMeasurement source(QueueState queue, long bytesPerSecond, LinkGauge link) {

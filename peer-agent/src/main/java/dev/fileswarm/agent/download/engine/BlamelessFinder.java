@@ -4,6 +4,7 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.transfer.RemotePeer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,8 +35,24 @@ public final class BlamelessFinder implements SourceFinder {
     @Override
     public List<Source> find(ContentId content, ChunkSet missing)
             throws SourcesUnavailableException, InterruptedException {
+        return blameless(content, all.find(content, missing));
+    }
+
+    @Override
+    public boolean hasSite() {
+        return all.hasSite();
+    }
+
+    @Override
+    public Optional<Neighborhood> findNeighbors(
+            ContentId content, SiteQuery query, Instant startedAt, List<Source> found) {
+        return all.findNeighbors(content, query, startedAt, found)
+                .map(site -> new Neighborhood(site.view(), blameless(content, site.sources())));
+    }
+
+    private List<Source> blameless(ContentId content, List<Source> sources) {
         List<Source> blameless = new ArrayList<>();
-        for (Source source : all.find(content, missing)) {
+        for (Source source : sources) {
             Optional<String> whyNot = blames.whyNot(source.name(), content);
             if (whyNot.isEmpty()) blameless.add(source);
             else tell(source.name(), whyNot.get());

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.selection.Demand;
 import dev.fileswarm.agent.selection.Selection;
+import dev.fileswarm.agent.selection.SiteImports;
 import dev.fileswarm.agent.selection.Step;
 import dev.fileswarm.agent.store.Accepted;
 import dev.fileswarm.agent.wire.Follow;
@@ -48,6 +49,7 @@ final class Download {
     private final ChunkFaults faults;
     private final Account account;
     private final ReadAhead readAhead;
+    private final SiteSearch siteSearch;
     private final List<DownloadAction> actions = new ArrayList<>();
 
     private DownloadState state = DownloadState.WAITING_FOR_SOURCES;
@@ -88,6 +90,7 @@ final class Download {
         this.faults = new ChunkFaults(layout, selection, tally, badChunks, peers, actions, nowNanos);
         this.account = new Account(chunks, selection, tally, peers, sources, nowNanos);
         this.readAhead = new ReadAhead(plan.isInOrder(), layout, selection);
+        this.siteSearch = new SiteSearch(plan, selection, sources, nowNanos);
         readAhead.reached(0);
     }
 
@@ -109,6 +112,10 @@ final class Download {
         return chunks.missing();
     }
 
+    SiteSearch siteSearch() {
+        return siteSearch;
+    }
+
     Selection selection() {
         return selection;
     }
@@ -121,7 +128,7 @@ final class Download {
     void on(DownloadEvent event, long nowNanos) {
         if (state.isEnd()) return;
         switch (event) {
-            case DownloadEvent.SourcesFound found -> sources.found(found.sources(), nowNanos);
+            case DownloadEvent.SourcesFound found -> siteSearch.found(found, nowNanos);
             case DownloadEvent.SourcesUnavailable unavailable -> sources.unavailable(unavailable.why(), nowNanos);
             case DownloadEvent.DialFailed failed -> peers.dialFailed(failed, nowNanos);
             case DownloadEvent.OfPeer ofPeer -> onPeer(ofPeer, nowNanos);
@@ -186,6 +193,7 @@ final class Download {
             peers.dropUnreadable(nowNanos);
             peers.makeRoom(nowNanos);
         }
+        siteSearch.next(nowNanos);
         sources.next(chunks.missing(), nowNanos, actions);
         Optional<String> lost = sources.onlySourceLost();
         if (lost.isPresent()) {
@@ -193,6 +201,7 @@ final class Download {
             end(new DownloadEnd.Failed(FailureReason.SOURCE_REFUSED, only + " does not give it: " + lost.get()));
             return;
         }
+        if (siteSearch.isPending(nowNanos)) return;
         if (manifestFetch.isDone()) {
             faults.next(nowNanos);
             for (Step step : selection.next(nowNanos)) actions.add(toAction(step));
@@ -216,10 +225,12 @@ final class Download {
 
     private void moveBetweenWaitingAndWorking(long nowNanos) {
         DownloadState target = DownloadState.WAITING_FOR_SOURCES;
+        boolean awaitsImports =
+                selection.site().filter(SiteImports::awaitsImports).isPresent();
         if (!manifestFetch.isDone()) {
-            if (manifestFetch.isWorking()) target = DownloadState.FETCHING_MANIFEST;
+            if (manifestFetch.isWorking() || awaitsImports) target = DownloadState.FETCHING_MANIFEST;
         } else {
-            boolean isFetching = selection.isExpectingBlocks() || selection.isHeldBack();
+            boolean isFetching = selection.isExpectingBlocks() || selection.isHeldBack() || awaitsImports;
             if (isFetching || !badChunks.isEmpty() || readAhead.waitsForReader()) lastActiveNanos = nowNanos;
             boolean isWorking = state == DownloadState.TRANSFERRING || lastActiveNanos == nowNanos;
             if (isWorking && nowNanos - lastActiveNanos < IDLE_NANOS) target = DownloadState.TRANSFERRING;
@@ -296,7 +307,10 @@ final class Download {
         switch (event) {
             case DownloadEvent.Linked newcomer
             when state == DownloadState.FINISHING -> {} // nothing is wanted of it any more
-            case DownloadEvent.Linked newcomer -> peers.linked(peer, nowNanos);
+            case DownloadEvent.Linked newcomer -> {
+                siteSearch.linked(peer);
+                peers.linked(peer, nowNanos);
+            }
             case DownloadEvent.Offers _ -> peers.hasHashes(peer, nowNanos);
             case DownloadEvent.Holds holds -> peers.holds(peer, holds.chunks(), nowNanos);
             case DownloadEvent.HoldsMore more -> peers.holdsMore(peer, more.chunks(), nowNanos);

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.wire.CloseReason;
 import dev.fileswarm.agent.wire.RefuseReason;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 
 /** Something that a {@link Download} is told. */
 sealed interface DownloadEvent {
@@ -19,7 +20,11 @@ sealed interface DownloadEvent {
         PeerName peer();
     }
 
-    record SourcesFound(List<Source> sources) implements DownloadEvent {}
+    record SourcesFound(List<Source> sources, Optional<Neighborhood> neighborhood) implements DownloadEvent {
+        SourcesFound(List<Source> sources) {
+            this(sources, Optional.empty());
+        }
+    }
 
     record SourcesUnavailable(String why) implements DownloadEvent {}
 

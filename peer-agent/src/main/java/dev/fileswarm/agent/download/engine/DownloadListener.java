@@ -20,6 +20,9 @@ public interface DownloadListener {
     /** A few times a second, and at each change of state. */
     default void progress(DownloadProgress progress) {}
 
+    /** The bytes that have come from other sites so far. Called with the progress, on a machine that has a site. */
+    default void imported(long totalBytes) {}
+
     /** The last call. */
     default void ended(DownloadSummary summary) {}
 }

@@ -8,9 +8,11 @@ import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.transfer.RemotePeer;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -38,14 +40,22 @@ final class Errands {
     private final SourceFinder finder;
     private final PeerDialer dialer;
     private final Mailbox mailbox;
+    private final Instant startedAt;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
-    Errands(ContentId content, PartFile part, SourceFinder finder, PeerDialer dialer, Mailbox mailbox) {
+    Errands(
+            ContentId content,
+            PartFile part,
+            SourceFinder finder,
+            PeerDialer dialer,
+            Mailbox mailbox,
+            Instant startedAt) {
         this.content = content;
         this.part = part;
         this.finder = finder;
         this.dialer = dialer;
         this.mailbox = mailbox;
+        this.startedAt = startedAt;
     }
 
     /** Runs something on a thread of its own, which {@link #interruptAll} interrupts. */
@@ -70,13 +80,15 @@ final class Errands {
         threads.forEach(Thread::interrupt);
     }
 
-    void find(ChunkSet missing) {
-        run("find", () -> mailbox.post(findNow(missing)));
+    void find(ChunkSet missing, Optional<SiteQuery> query) {
+        run("find", () -> mailbox.post(findNow(missing, query)));
     }
 
-    private DownloadEvent findNow(ChunkSet missing) {
+    private DownloadEvent findNow(ChunkSet missing, Optional<SiteQuery> query) {
         try {
-            return new DownloadEvent.SourcesFound(finder.find(content, missing));
+            List<Source> found = finder.find(content, missing);
+            return new DownloadEvent.SourcesFound(
+                    found, query.flatMap(asked -> finder.findNeighbors(content, asked, startedAt, found)));
         } catch (SourcesUnavailableException e) {
             return new DownloadEvent.SourcesUnavailable(e.getMessage());
         } catch (InterruptedException e) {

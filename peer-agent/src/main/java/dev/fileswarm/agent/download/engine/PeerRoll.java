@@ -93,13 +93,16 @@ final class PeerRoll {
     /** Drops a peer that holds nothing of what is missing when its place is wanted for another. */
     void makeRoom(long nowNanos) {
         if (!sources.wantsRoom(nowNanos)) return;
-        linked.stream().filter(peer -> !selection.isUseful(peer)).findFirst().ifPresent(peer -> {
-            String why = "has nothing more to give";
-            actions.add(new DownloadAction.Drop(peer, Follow.Wish.DONE));
-            leave(peer);
-            tally.left(peer, nowNanos);
-            sources.rest(peer, why, nowNanos);
-        });
+        linked.stream()
+                .filter(peer -> !selection.isUseful(peer) && !sources.isNeighbor(peer))
+                .findFirst()
+                .ifPresent(peer -> {
+                    String why = "has nothing more to give";
+                    actions.add(new DownloadAction.Drop(peer, Follow.Wish.DONE));
+                    leave(peer);
+                    tally.left(peer, nowNanos);
+                    sources.rest(peer, why, nowNanos);
+                });
     }
 
     /**
@@ -114,6 +117,10 @@ final class PeerRoll {
 
     void dialFailed(DownloadEvent.DialFailed event, long nowNanos) {
         tally.left(event.peer(), nowNanos);
+        selection.site().filter(_ -> !isLinked(event.peer())).ifPresent(site -> {
+            if (event.kind() == DialFailedException.Kind.FULL) site.answered(event.peer());
+            else site.lost(event.peer());
+        });
         switch (event.kind()) {
             case UNREACHABLE -> sources.lost(event.peer(), event.why(), nowNanos);
             case FULL -> sources.full(event.peer(), event.why(), nowNanos);

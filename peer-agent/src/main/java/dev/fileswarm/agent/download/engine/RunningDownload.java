@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -70,7 +71,6 @@ public final class RunningDownload {
     /** Held shared while blocks are written, and alone to wait until nobody writes any more. */
     private final ReentrantReadWriteLock writing = new ReentrantReadWriteLock();
 
-    private final LinkInbox inbox = new LinkInbox();
     private final AtomicLong savedBytes = new AtomicLong();
     private volatile boolean isOver;
     private volatile DownloadProgress progress;
@@ -78,6 +78,7 @@ public final class RunningDownload {
     // the owner thread's
     private final Download download;
     private final Map<PeerName, PeerLink> links = new HashMap<>();
+    private final ImportMeter imports = new ImportMeter();
     private OrderedOutput output;
     private long nextProgressNanos;
     private Carried carried = Carried.NOTHING; // by links that are not followed any more
@@ -97,10 +98,11 @@ public final class RunningDownload {
         this.target = target;
         this.listener = listener;
         this.clock = clock;
-        this.errands = new Errands(plan.content(), part, finder, dialer, new ErrandMailbox());
+        this.errands = new Errands(plan.content(), part, finder, dialer, new ErrandMailbox(), clock.now());
         this.nextProgressNanos = clock.nanos();
         this.download = new Download(this.plan, part.held(), part.manifest().orElse(null), clock.nanos());
         if (target instanceof DownloadTarget.InPlace) download.requireManifest();
+        if (finder.hasSite()) download.siteSearch().expectSite();
         this.progress = download.progress(clock.nanos());
         this.gauges = new Gauges(part, clock.nanos());
     }
@@ -295,6 +297,11 @@ public final class RunningDownload {
         if (nextProgressNanos - nowNanos > 0 && progress.state() == download.state()) return;
         nextProgressNanos = nowNanos + PROGRESS_NANOS;
         gauges.sample(links.values(), nowNanos);
+        tellProgress(nowNanos);
+    }
+
+    private void tellProgress(long nowNanos) {
+        download.selection().site().ifPresent(site -> listening(() -> listener.imported(imports.importedBytes(site))));
         progress = download.progress(nowNanos);
         listening(() -> listener.progress(progress));
     }
@@ -309,8 +316,7 @@ public final class RunningDownload {
         queue.clear();
         writing.writeLock().lock(); // no link writes from here on
         writing.writeLock().unlock();
-        progress = download.progress(clock.nanos());
-        listening(() -> listener.progress(progress));
+        tellProgress(clock.nanos());
         DownloadSummary result = download.summary(end, clock.nanos()).over(carried, savedBytes.get());
         log.info("The download of {} ends after {}", plan.content().shortForm(), carried);
         listening(() -> listener.ended(result));
@@ -319,7 +325,8 @@ public final class RunningDownload {
 
     private void perform(DownloadAction action) {
         switch (action) {
-            case DownloadAction.FindSources find -> errands.find(find.missing());
+            case DownloadAction.FindSources find ->
+                errands.find(find.missing(), download.siteSearch().nextQuery());
             case DownloadAction.Dial dial -> errands.dial(dial.source());
             case DownloadAction.AskBlocks ask -> {
                 PeerLink link = links.get(ask.peer());
@@ -391,6 +398,7 @@ public final class RunningDownload {
         tell(new DownloadEvent.Linked(name));
         if (isFollowed || !download.isLinked(name)) return;
         if (known != null) unfollow(known, Follow.Wish.DONE); // it gave way to this one, or was about to be dropped
+        LinkInbox inbox = new LinkInbox(imports.counterOf(name));
         PeerLink link = new PeerLink(name, remote, plan, part.scope(), inbox, clock);
         links.put(name, link);
         remote.follow(plan.content(), link, plan.transport());
@@ -446,8 +454,15 @@ public final class RunningDownload {
 
     /** What links call on their reader threads and behind them. */
     private final class LinkInbox implements PeerLink.Inbox {
+        private final LongAdder wireBytes;
+
+        LinkInbox(LongAdder wireBytes) {
+            this.wireBytes = wireBytes;
+        }
+
         @Override
         public Accepted write(BlockRun run, ByteBuffer data, BitSet written) {
+            wireBytes.add(data.remaining());
             writing.readLock().lock();
             try {
                 return isOver ? null : part.accept(run, data, written);
@@ -466,6 +481,7 @@ public final class RunningDownload {
         @Override
         public void saved(int bytes) {
             savedBytes.addAndGet(bytes);
+            wireBytes.add(-bytes);
             plan.limit().unbook(bytes); // the limit counts bytes on the wire
         }
 

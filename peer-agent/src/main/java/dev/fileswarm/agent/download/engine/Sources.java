@@ -2,6 +2,7 @@ package dev.fileswarm.agent.download.engine;
 
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.selection.SiteImports;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,6 +24,9 @@ final class Sources {
 
     /** With so many there is no hurry to be linked with one who is full. */
     private static final int ENOUGH_LINKS = 4;
+
+    /** Few enough that the first machines of a large site, which all others hear of, keep places for other sites. */
+    private static final int ENOUGH_NEIGHBORS = 12;
 
     private static final long SECOND = 1_000_000_000L;
     private static final long NEXT_PLACE_NANOS = SECOND / 2;
@@ -70,10 +74,14 @@ final class Sources {
     private final Set<PeerName> linked = new HashSet<>();
 
     private int diallingCount;
+    private long linkedNeighbors;
     private final DialPace dialPace;
     private final FindPause findPause;
     private String trackerTrouble = "";
     private int answers;
+
+    /** Null for a machine without a site. */
+    private SiteImports site;
 
     Sources(Optional<PeerName> only, long seed, long nowNanos) {
         this.only = only;
@@ -86,6 +94,7 @@ final class Sources {
     void found(List<Source> sources, long nowNanos) {
         boolean isNews = sources.stream()
                 .map(Source::name)
+                .filter(this::isWorthDialling)
                 .anyMatch(name -> !candidates.containsKey(name) && !linked.contains(name));
         trackerTrouble = "";
         findPause.answered(linked.size(), isNews, nowNanos);
@@ -102,6 +111,23 @@ final class Sources {
         candidates.forEach((name, candidate) -> candidate.isListed = online.contains(name));
         if (candidates.size() <= MANY_CANDIDATES) return;
         candidates.values().removeIf(candidate -> isFree(candidate) && !candidate.isListed);
+    }
+
+    /** Dials neighbors first from now on, and other sites only while they are needed. */
+    void prefer(SiteImports imports) {
+        site = imports;
+    }
+
+    boolean isNeighbor(PeerName name) {
+        return site != null && site.isNeighbor(name);
+    }
+
+    boolean isKnown(PeerName name) {
+        return candidates.containsKey(name);
+    }
+
+    Set<PeerName> linkedNames() {
+        return Set.copyOf(linked);
     }
 
     void unavailable(String why, long nowNanos) {
@@ -171,7 +197,28 @@ final class Sources {
     }
 
     private boolean isDue(Candidate candidate, long nowNanos) {
-        return isFree(candidate) && candidate.notBeforeNanos - nowNanos <= 0;
+        return isFree(candidate)
+                && candidate.notBeforeNanos - nowNanos <= 0
+                && isWorthDialling(candidate.source.name());
+    }
+
+    private boolean isWorthDialling(PeerName name) {
+        if (site == null) return true;
+        if (!site.isNeighbor(name)) return site.needsOtherSites();
+        return linkedNeighbors + diallingCount < ENOUGH_NEIGHBORS || isKeyNeighbor(name);
+    }
+
+    /** Before a machine imports, it must know what the other importers and the site's holders have. */
+    private boolean isKeyNeighbor(PeerName name) {
+        return site != null
+                && site.needsOtherSites()
+                && (site.view().importers().contains(name)
+                        || site.view().holders().contains(name));
+    }
+
+    private int distance(Candidate candidate) {
+        if (isKeyNeighbor(candidate.source.name())) return 0;
+        return isNeighbor(candidate.source.name()) ? 1 : 2;
     }
 
     private boolean isFree(Candidate candidate) {
@@ -200,11 +247,13 @@ final class Sources {
 
     void next(ChunkSet missing, long nowNanos, List<DownloadAction> actions) {
         if (findPause.ask(nowNanos)) actions.add(new DownloadAction.FindSources(missing.copy()));
+        if (site != null)
+            linkedNeighbors = linked.stream().filter(site::isNeighbor).count();
         int places = placesToDial(nowNanos);
         if (places <= 0 || !isAnyDue(nowNanos)) return;
         List<Candidate> due = candidates.values().stream()
                 .filter(candidate -> isDue(candidate, nowNanos))
-                .sorted(NEWEST_FIRST)
+                .sorted(Comparator.comparingInt(this::distance).thenComparing(NEWEST_FIRST))
                 .limit(places)
                 .toList();
         for (Candidate candidate : due) {

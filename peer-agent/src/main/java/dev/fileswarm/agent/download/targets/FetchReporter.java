@@ -35,6 +35,8 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     private final BlockingQueue<AgentEvent> events = new ArrayBlockingQueue<>(MAX_EVENTS);
     private final AtomicBoolean hasNewChunks = new AtomicBoolean();
     private volatile boolean hasEnded;
+    private volatile long importedBytes;
+    private long relayedImportedBytes;
 
     FetchReporter(PartFile part, Library library, BlameList blames, AgentListener listener) {
         this.part = part;
@@ -48,10 +50,24 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
         while (!hasEnded) {
             AgentEvent event = events.poll(ANNOUNCE_MILLIS, TimeUnit.MILLISECONDS);
             if (event != null) listener.on(event);
+            relayImports();
             announce();
         }
         for (AgentEvent event = events.poll(); event != null; event = events.poll()) listener.on(event);
+        relayImports();
         return download.await();
+    }
+
+    /** Not through the queue, which drops events. */
+    private void relayImports() {
+        long bytes = importedBytes - relayedImportedBytes;
+        relayedImportedBytes += bytes;
+        if (bytes != 0) listener.on(new AgentEvent.Imported(bytes));
+    }
+
+    @Override
+    public void imported(long totalBytes) {
+        importedBytes = totalBytes;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.download.targets;
 
+import dev.fileswarm.agent.download.engine.Neighborhood;
+import dev.fileswarm.agent.download.engine.SiteQuery;
 import dev.fileswarm.agent.download.engine.Source;
 import dev.fileswarm.agent.download.engine.SourceFinder;
 import dev.fileswarm.agent.download.engine.SourcesUnavailableException;
@@ -9,8 +11,10 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerAddress;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.selection.SiteView;
 import dev.fileswarm.agent.tracker.Fetcher;
 import dev.fileswarm.agent.tracker.Holder;
+import dev.fileswarm.agent.tracker.NeighborClient;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.ProblemCode;
@@ -19,6 +23,8 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.agent.transfer.RemotePeer;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +37,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks the tracker who holds a content. While it is away, everybody who is linked is worth asking, since they say themselves
@@ -88,6 +95,40 @@ public final class HolderFinder implements SourceFinder {
         } catch (TrackerException e) {
             return withoutTracker(content, e);
         }
+    }
+
+    @Override
+    public boolean hasSite() {
+        return tracker.site().isPresent();
+    }
+
+    @Override
+    public Optional<Neighborhood> findNeighbors(
+            ContentId content, SiteQuery query, Instant startedAt, List<Source> found) {
+        if (!hasSite()) return Optional.empty();
+        List<PeerName> peers = Stream.concat(
+                        query.linked().stream(), found.stream().map(Source::name))
+                .toList();
+        try {
+            NeighborClient.Neighbors answer =
+                    new NeighborClient(tracker).join(content, query.selection(), startedAt, peers);
+            return Optional.ofNullable(answer.site()).map(site -> neighborhood(site, answer));
+        } catch (TrackerException e) {
+            return Optional.empty(); // the download keeps what it knows, and asks again
+        }
+    }
+
+    private Neighborhood neighborhood(String site, NeighborClient.Neighbors answer) {
+        Map<PeerName, Source> sources = new LinkedHashMap<>();
+        for (Fetcher holder : answer.holders())
+            sources.put(holder.name(), source(holder.name(), holder.key(), holder.addresses(), true));
+        Set<PeerName> holders = Set.copyOf(sources.keySet());
+        for (Fetcher fetcher : answer.fetchers())
+            sources.putIfAbsent(fetcher.name(), source(fetcher.name(), fetcher.key(), fetcher.addresses(), false));
+        Set<PeerName> neighbors = new HashSet<>(answer.peers());
+        neighbors.addAll(sources.keySet());
+        return new Neighborhood(
+                new SiteView(site, self, answer.importers(), holders, neighbors), List.copyOf(sources.values()));
     }
 
     @Override

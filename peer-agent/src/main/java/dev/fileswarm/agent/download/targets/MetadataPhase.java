@@ -36,6 +36,7 @@ final class MetadataPhase {
     /** Reports a phase in which none of the target has arrived, so that a progress bar does not fill twice. */
     static AgentListener of(String state, ContentId target, AgentListener listener) {
         return event -> {
+            if (event instanceof AgentEvent.Imported) listener.on(event);
             if (event instanceof AgentEvent.Progress progress)
                 listener.on(new AgentEvent.Progress(
                         state, 0, target.sizeBytes(), 0, null, List.of(), progress.waitingFor()));

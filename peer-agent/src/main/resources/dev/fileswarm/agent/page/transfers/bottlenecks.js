@@ -73,6 +73,11 @@ const EXPLANATIONS = {
     title: `The link to ${bound.peers.join(', ')} is the bottleneck`,
     text: `No other peer has the missing data, and this one sends ${rate(bound.bytesPerSecond)}.`,
   }),
+  'site-line': (bound) => ({
+    tone: 'info',
+    title: `The line into site ${bound.why} is the bottleneck`,
+    text: `The missing data is not in the site yet. The line, or the machines beyond it, deliver ${rate(bound.bytesPerSecond)}.`,
+  }),
   'everybody-busy': (bound) => ({
     tone: 'info',
     title: 'The peers are sending as fast as they can',

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.selection.SiteView;
 import dev.fileswarm.agent.store.Accepted;
 import dev.fileswarm.agent.transfer.Follower;
 import dev.fileswarm.agent.transfer.RemotePeer;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Does for a {@link Download} in virtual time what {@link RunningDownload} does for one on threads: tells it what happens, does
@@ -39,7 +41,7 @@ public final class SteppedDownload {
         void after(long nanos, Runnable action);
 
         /** Answered by {@link #found}. */
-        void find(ChunkSet missing);
+        void find(ChunkSet missing, Optional<SiteQuery> query);
 
         /** Answered by {@link #linked} or {@link #unreachable}. */
         void dial(PeerName peer);
@@ -96,11 +98,21 @@ public final class SteppedDownload {
     }
 
     /** @param fetchers who may hold nothing yet */
-    public void found(Collection<PeerName> holders, Collection<PeerName> fetchers) {
+    public void found(Collection<PeerName> holders, Collection<PeerName> fetchers, Optional<SiteView> site) {
         List<Source> found = new ArrayList<>();
         holders.forEach(name -> found.add(new Source(name, SOME_KEY, List.of())));
         fetchers.forEach(name -> found.add(new Source(name, SOME_KEY, List.of(), false)));
-        tell(new DownloadEvent.SourcesFound(found));
+        tell(new DownloadEvent.SourcesFound(
+                found,
+                site.map(view -> new Neighborhood(
+                        view,
+                        view.neighbors().stream()
+                                .map(name -> new Source(
+                                        name,
+                                        SOME_KEY,
+                                        List.of(),
+                                        view.holders().contains(name)))
+                                .toList()))));
     }
 
     public void linked(PeerName name, RemotePeer remote) {
@@ -151,7 +163,8 @@ public final class SteppedDownload {
 
     private void perform(DownloadAction action) {
         switch (action) {
-            case DownloadAction.FindSources find -> world.find(find.missing());
+            case DownloadAction.FindSources find ->
+                world.find(find.missing(), download.siteSearch().nextQuery());
             case DownloadAction.Dial dial -> world.dial(dial.source().name());
             case DownloadAction.AskBlocks ask -> askBlocks(ask);
             case DownloadAction.AskChunkHashes ask -> {

@@ -85,8 +85,14 @@ public abstract class AgentCommand extends Command {
     }
 
     private MetricsServer serveMetrics(Agent agent, InetSocketAddress address) throws AgentException {
+        Optional<String> configuredSite = config().site();
         MetricsServer server = MetricsServer.start(
-                address, new AgentMetrics(agent, agent.monitor(), agent::isOnline, config().site()));
+                address,
+                new AgentMetrics(
+                        agent,
+                        agent.monitor(),
+                        agent::isOnline,
+                        () -> agent.monitor().site().or(() -> configuredSite)));
         say("the metrics are at " + server.url());
         return server;
     }

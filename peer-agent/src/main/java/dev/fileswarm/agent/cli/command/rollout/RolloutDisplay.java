@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
@@ -65,6 +66,7 @@ final class RolloutDisplay {
     /** Replaces a terminal's redrawn table with one that stays. */
     void finish(RolloutSnapshot snapshot) {
         if (output.isForPerson()) print(snapshot, /* allRows= */ false);
+        else printSites(snapshot);
     }
 
     /** Prints one state. A terminal gets one screen of subscribers unless {@code allRows} is set. */
@@ -76,6 +78,17 @@ final class RolloutDisplay {
             RolloutTable.forTerminal(snapshot, maxRows, output.columns() - 1).forEach(output::line);
         } else {
             RolloutTable.forPipe(snapshot).forEach(output::line);
+        }
+        printSites(snapshot);
+    }
+
+    /** Piped output ends with one row for each subscriber, so there the sites go to stderr. */
+    private void printSites(RolloutSnapshot snapshot) {
+        for (SiteTotal site : SiteTotal.of(snapshot)) {
+            if (output.isJson()) output.event("site", RecordFields.of(site));
+            else if (output.isForPerson())
+                output.line(site.line(snapshot.rollout().size()));
+            else output.note(site.line(snapshot.rollout().size()));
         }
     }
 

@@ -60,6 +60,10 @@ final class RolloutJson {
         fields.put("bytesReceived", subscriber.bytesReceived());
         fields.put("reason", subscriber.reason());
         fields.put("switching", subscriber.switching());
+        if (subscriber.site() != null) {
+            fields.put("site", subscriber.site());
+            fields.put("bytesImported", subscriber.bytesImported());
+        }
         return fields;
     }
 }
