@@ -5313,6 +5313,180 @@ paths:
       summary: List the online holders of a content
       tags:
       - swarm
+  /api/v1/contents/{content}/neighbors:
+    post:
+      description: The importers divide the chunks and fetch them from other sites;
+        the rest of the site fetches from its neighbors. This tracker lists the caller
+        for 30 seconds; repeat the request to stay listed. Requires a key (`no-key`).
+        Feature `sites`.
+      operationId: joinNeighbors
+      parameters:
+      - example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
+        in: path
+        name: content
+        required: true
+        schema:
+          type: string
+          description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
+            \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
+            \ 65,536 non-empty chunks."
+          pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
+      requestBody:
+        content:
+          application/json:
+            examples:
+              share:
+                summary: A download that takes a share
+                value:
+                  selection: 3fba6cad
+                  startedAtMillis: 1790000000000
+            schema:
+              $ref: "#/components/schemas/NeighborsRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Neighbors"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                bad-content-id:
+                  $ref: "#/components/examples/bad-content-id"
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `bad-content-id`: Invalid content id. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                no-key:
+                  $ref: "#/components/examples/no-key"
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Join your site's downloaders of a content
+      tags:
+      - swarm
   /api/v1/events:
     get:
       description: |-
@@ -9371,7 +9545,8 @@ paths:
       - peers
   /api/v1/peers/{name}/status:
     put:
-      description: Replaces the previous report. Only operators see it. Feature `members`.
+      description: "Replaces the previous report. Only operators see it, except for\
+        \ the site. Feature `members`."
       operationId: reportStatus
       parameters:
       - example: ann
@@ -12761,6 +12936,9 @@ components:
           format: int64
           description: Sequence number of the latest stored announcement. Resend any
             later ones.
+        site:
+          type: string
+          description: "Your site, from your status report or else your invitation."
         tableVersion:
           type: integer
           format: int64
@@ -12840,6 +13018,10 @@ components:
           description: Sorted by name.
           items:
             $ref: "#/components/schemas/Holder"
+        site:
+          type: string
+          description: "Your site, if you have one. `joinNeighbors` lists the holders\
+            \ in it."
       required:
       - available
       - chunks
@@ -13354,6 +13536,65 @@ components:
       required:
       - earlierAgents
       - reused
+    Neighbors:
+      type: object
+      properties:
+        fetchers:
+          type: array
+          description: "A sample of the site's downloaders, with the other importers."
+          items:
+            $ref: "#/components/schemas/Fetcher"
+        holders:
+          type: array
+          description: Some holders in the site; none if others import for you.
+          items:
+            $ref: "#/components/schemas/Fetcher"
+        importers:
+          type: array
+          description: "The site's earliest downloaders of your selection, in order."
+          items:
+            type: string
+        peers:
+          type: array
+          description: Those of the request's names that are online in the site.
+          items:
+            type: string
+        site:
+          type: string
+          description: Absent if you have no site; the lists are then empty.
+      required:
+      - fetchers
+      - holders
+      - importers
+      - peers
+    NeighborsRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        peers:
+          type:
+          - array
+          - "null"
+          description: Names to look for in your site.
+          items:
+            type: string
+          maxItems: 300
+          minItems: 0
+        selection:
+          type:
+          - string
+          - "null"
+          description: Identifies the wanted chunks. Omit it to take no part in dividing
+            them.
+          pattern: "^[0-9a-f]{1,16}$"
+        startedAtMillis:
+          type: integer
+          format: int64
+          description: "When the download started, since 1970."
+          maximum: 9007199254740991
+          minimum: 0
+      required:
+      - startedAtMillis
     NewMirrorRecord:
       type: object
       properties:
@@ -14184,6 +14425,14 @@ components:
           format: int64
           maximum: 9007199254740991
           minimum: 0
+        bytesImported:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: The bytes that came from other sites. Needs the feature `sites`.
+          maximum: 9007199254740991
+          minimum: 0
         bytesPerSecond:
           type:
           - integer
@@ -14584,6 +14833,11 @@ components:
         bytesDone:
           type: integer
           format: int64
+        bytesImported:
+          type: integer
+          format: int64
+          description: The bytes that came from other sites; absent if its agent does
+            not count them.
         bytesPerSecond:
           type: integer
           format: int64
@@ -14612,6 +14866,8 @@ components:
         required:
           type: boolean
           description: Whether it was online when the rollout started.
+        site:
+          type: string
         state:
           type: string
           description: An offline peer is `offline` unless it has reported `live`

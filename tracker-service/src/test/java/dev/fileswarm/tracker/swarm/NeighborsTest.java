@@ -15,7 +15,8 @@ import tools.jackson.databind.JsonNode;
 @NullMarked
 class NeighborsTest {
     private final Api api = TestTracker.shared().api();
-    private final String path = "/api/v1/contents/" + TestContents.ofChunks(9) + "/neighbors";
+    private final String content = TestContents.ofChunks(9);
+    private final String path = "/api/v1/contents/" + content + "/neighbors";
 
     @Test
     void the_four_earliest_downloads_import_in_whatever_order_they_ask() {
