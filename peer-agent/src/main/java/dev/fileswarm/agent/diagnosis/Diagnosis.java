@@ -43,14 +43,19 @@ public final class Diagnosis {
             case PAUSED -> findings.add(new Finding.Paused());
             case NAMING -> findings.add(new Finding.Naming());
             case WITHOUT_MANIFEST -> {
-                if (measured.sources().isEmpty()) findNobody();
+                if (hasNoSource()) findNobody();
                 else findWithoutManifest();
             }
             case FETCHING -> {
-                if (measured.sources().isEmpty()) findNobody();
+                if (hasNoSource()) findNobody();
                 else findAmongSources();
             }
         }
+    }
+
+    private boolean hasNoSource() {
+        return measured.sources().isEmpty()
+                || (useful.isEmpty() && !measured.whyNobody().isEmpty());
     }
 
     private void findNobody() {

@@ -71,7 +71,7 @@ final class Account {
                 selection.lastOwing().orElse(null),
                 sources.trackerTrouble(),
                 sources.reaching(),
-                sources.whyNobody(),
+                whyNoSource(),
                 writingShare,
                 selection.isHeldBack(),
                 limitingSite(nowNanos));
@@ -128,15 +128,21 @@ final class Account {
     }
 
     private String whyWaiting() {
-        String why = peers.isEmpty() ? sources.whyNobody() : "";
+        String why = whyNoSource();
         String next = lacksSources() ? "; waiting" : "; asking again";
         return why.isEmpty() ? missing() + next : missing() + next + " (" + why + ")";
     }
 
     /** Why it is given up. */
     String whyGivenUp() {
-        String why = peers.isEmpty() ? sources.whyNobody() : "";
+        String why = whyNoSource();
         return why.isEmpty() ? missing() : missing() + " (" + why + ")";
+    }
+
+    /** Machines behind one NAT are linked to each other, although none of them may reach a holder. */
+    private String whyNoSource() {
+        String closed = lacksSources() ? sources.whyNoClosedHolder() : "";
+        return closed.isEmpty() && peers.isEmpty() ? sources.whyNobody() : closed;
     }
 
     private boolean lacksSources() {

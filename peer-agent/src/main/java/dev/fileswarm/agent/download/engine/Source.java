@@ -17,6 +17,11 @@ public record Source(PeerName name, PeerKey key, List<PeerAddress> addresses, bo
         addresses = List.copyOf(addresses);
     }
 
+    /** Whether the tracker could not connect to it. */
+    boolean isClosed() {
+        return addresses.stream().anyMatch(PeerAddress::closed);
+    }
+
     /** One that holds something. */
     public Source(PeerName name, PeerKey key, List<PeerAddress> addresses) {
         this(name, key, addresses, true);

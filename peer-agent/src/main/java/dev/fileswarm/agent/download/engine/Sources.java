@@ -36,9 +36,13 @@ final class Sources {
 
     private static final long MAX_DIAL_PAUSE_NANOS = 30 * SECOND;
 
+    private static final long CLOSED_DIAL_NANOS = SECOND / 2;
+
     private enum Standing {
         KNOWN,
         DIALLING,
+        /** Closed, and still being dialled. That may take seconds, so it no longer delays other dials. */
+        AWAITED,
         /** Not to be asked again in this download. */
         DISMISSED
     }
@@ -48,6 +52,7 @@ final class Sources {
         Standing standing = Standing.KNOWN;
         int failures;
         long notBeforeNanos;
+        long dialledNanos;
         String lastWhy = "";
         /** Whether it was among those found last. One that is found again is dialled at once, unless it was full. */
         boolean isListed;
@@ -246,6 +251,7 @@ final class Sources {
     }
 
     void next(ChunkSet missing, long nowNanos, List<DownloadAction> actions) {
+        if (diallingCount > 0) releaseClosedDials(nowNanos);
         if (findPause.ask(nowNanos)) actions.add(new DownloadAction.FindSources(missing.copy()));
         if (site != null)
             linkedNeighbors = linked.stream().filter(site::isNeighbor).count();
@@ -258,7 +264,16 @@ final class Sources {
                 .toList();
         for (Candidate candidate : due) {
             stand(candidate, Standing.DIALLING);
+            candidate.dialledNanos = nowNanos;
             actions.add(new DownloadAction.Dial(candidate.source));
+        }
+    }
+
+    private void releaseClosedDials(long nowNanos) {
+        for (Candidate candidate : candidates.values()) {
+            boolean isSlow =
+                    candidate.standing == Standing.DIALLING && nowNanos - candidate.dialledNanos >= CLOSED_DIAL_NANOS;
+            if (isSlow && candidate.source.isClosed()) stand(candidate, Standing.AWAITED);
         }
     }
 
@@ -326,8 +341,19 @@ final class Sources {
     String reaching() {
         if (answers == 0 && trackerTrouble.isEmpty()) return "asking who holds it";
         return candidates.values().stream()
-                .filter(candidate -> candidate.standing == Standing.DIALLING && candidate.lastWhy.isEmpty())
+                .filter(candidate -> candidate.standing == Standing.DIALLING || candidate.standing == Standing.AWAITED)
+                .filter(candidate -> candidate.lastWhy.isEmpty())
                 .map(candidate -> "connecting to " + candidate.source.name())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Why a closed holder is not linked, for people; empty if there is none. */
+    String whyNoClosedHolder() {
+        return candidates.values().stream()
+                .filter(candidate -> isListed(candidate.source.name()) && candidate.source.isClosed())
+                .filter(candidate -> !linked.contains(candidate.source.name()) && !candidate.lastWhy.isEmpty())
+                .map(candidate -> candidate.lastWhy)
                 .findFirst()
                 .orElse("");
     }
