@@ -11,7 +11,9 @@ import java.nio.ByteOrder;
 final class BytePlanes {
     static final int COUNT = 4;
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
     private BytePlanes() {}
 
@@ -19,10 +21,11 @@ final class BytePlanes {
         byte[] planes = words.clone();
         int count = words.length / COUNT;
         for (int word = 0; word < count; word++) {
-            planes[word] = words[COUNT * word];
-            planes[count + word] = words[COUNT * word + 1];
-            planes[2 * count + word] = words[COUNT * word + 2];
-            planes[3 * count + word] = words[COUNT * word + 3];
+            int value = (int) INTS.get(words, COUNT * word);
+            planes[word] = (byte) value;
+            planes[count + word] = (byte) (value >> 8);
+            planes[2 * count + word] = (byte) (value >> 16);
+            planes[3 * count + word] = (byte) (value >> 24);
         }
         return planes;
     }
@@ -31,10 +34,9 @@ final class BytePlanes {
         byte[] words = planes.clone();
         int count = planes.length / COUNT;
         for (int word = 0; word < count; word++) {
-            words[COUNT * word] = planes[word];
-            words[COUNT * word + 1] = planes[count + word];
-            words[COUNT * word + 2] = planes[2 * count + word];
-            words[COUNT * word + 3] = planes[3 * count + word];
+            int low = (planes[word] & 0xFF) | (planes[count + word] & 0xFF) << 8;
+            int high = (planes[2 * count + word] & 0xFF) | planes[3 * count + word] << 8;
+            INTS.set(words, COUNT * word, low | high << 16);
         }
         return words;
     }

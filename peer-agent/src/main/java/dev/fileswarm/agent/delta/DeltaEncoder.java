@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Encodes the frames of one sender. A sample frame is encoded by both methods. If XOR wins, the dictionary, which takes several
+ * Encodes the frames of one sender. A sample frame is encoded by both methods. If XOR is about as good, the dictionary, which takes several
  * times as long, is not tried for the next frames while they shrink about as well. Not thread-safe.
  */
 public final class DeltaEncoder {
@@ -21,6 +21,9 @@ public final class DeltaEncoder {
     private static final int WINDOW_LOG = 21;
 
     private static final int FRAMES_PER_SAMPLE = 64;
+
+    /** The dictionary is worth its time only if it saves this share of a frame more than XOR. */
+    private static final double XOR_BONUS = 0.02;
 
     /** A frame whose ratio exceeds the sample's by this much holds another kind of data. */
     private static final double RATIO_TOLERANCE = 0.08;
@@ -40,9 +43,8 @@ public final class DeltaEncoder {
         }
         Optional<DeltaBlocks> dictionary = encode(request, blocks, base, DeltaBlocks.Method.DICTIONARY);
         sampleRatio = ratioOf(xor);
-        boolean xorWins = sampleRatio < ratioOf(dictionary);
-        framesUntilSample = xorWins ? FRAMES_PER_SAMPLE : 0;
-        return xorWins ? xor : dictionary;
+        framesUntilSample = xor.isPresent() && sampleRatio < ratioOf(dictionary) + XOR_BONUS ? FRAMES_PER_SAMPLE : 0;
+        return sampleRatio < ratioOf(dictionary) ? xor : dictionary;
     }
 
     private static Optional<DeltaBlocks> encode(

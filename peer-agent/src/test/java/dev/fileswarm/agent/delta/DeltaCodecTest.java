@@ -72,6 +72,19 @@ class DeltaCodecTest {
     }
 
     @Test
+    void sparse_changes_read_the_base_once_after_the_sample() throws Exception {
+        Request request = request(2, List.of(new DeltaBase.Match(0, FRAME, 0)));
+        byte[] bytes = Arrays.copyOf(FORMER, FRAME);
+        new Random(1).ints(FRAME / 100, 0, FRAME / 2).forEach(value -> bytes[2 * value]++);
+        roundTrip(request, bytes);
+        bytesRead = 0;
+
+        assertThat(encoder.encode(request, new Blocks(1, 0, ByteBuffer.wrap(bytes)), base))
+                .isPresent();
+        assertThat(bytesRead).isEqualTo(FRAME);
+    }
+
+    @Test
     void a_frame_made_from_the_specification_decodes() throws Exception {
         byte[] planes = new byte[102];
         planes[25 + 2] = 7; // plane 1 of word 2
