@@ -9,7 +9,6 @@ import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.data.domain.Sort;
@@ -103,9 +102,9 @@ class MirrorRecordStore implements StoreIndexes {
     /** In the order of their ids. */
     List<Stored> list(Filter filter, @Nullable String afterId, int limit) {
         if (filter.repository() != null && filter.name() != null && filter.mirror() != null && afterId == null) {
-            return Stream.ofNullable(mongo.findById(
-                            idOf(filter.kind(), filter.repository(), filter.name(), filter.mirror()), Stored.class))
-                    .toList();
+            String id = idOf(filter.kind(), filter.repository(), filter.name(), filter.mirror());
+            Stored record = mongo.findById(id, Stored.class);
+            return record == null ? List.of() : List.of(record);
         }
         String prefix = filter.repository() == null ? filter.kind() : filter.kind() + " " + filter.repository();
         // "!" is the character after the space.
