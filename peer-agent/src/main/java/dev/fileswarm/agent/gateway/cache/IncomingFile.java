@@ -38,6 +38,7 @@ public final class IncomingFile implements AutoCloseable {
         this.space = space;
         this.chunkHashes = ByteBuffer.allocate(layout.chunkCount() * Digest.BYTES);
         this.sizeBytes = storedPrefixBytes();
+        BlockHasher.expect(layout.sizeBytes());
         space.setWritten(sizeBytes);
     }
 
