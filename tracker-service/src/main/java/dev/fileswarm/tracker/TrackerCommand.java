@@ -8,10 +8,10 @@ import picocli.CommandLine;
 @CommandLine.Command(
         name = "tracker",
         description = {
-            "Run a tracker, which peers use to find each other.",
+            "Run a tracker, which machines use to find each other.",
             "",
             "By default it serves only this machine, over HTTP. On any other address it uses HTTPS"
-                    + " and prints a join link, which peers need in order to register.",
+                    + " and prints a join link, which machines need in order to register.",
             ""
         },
         footer = {
@@ -117,7 +117,8 @@ final class TrackerCommand implements Runnable {
                     + " body-bytes-per-address, sign-ins-per-address, sign-ins-per-name, messages-per-sender,"
                     + " broadcasts-per-sender, offers-per-peer, holdings-per-peer, publishes-per-peer,"
                     + " artifacts-per-peer, versions-per-peer, tags-per-artifact, connections-per-address,"
-                    + " wrong-secrets-per-address.")
+                    + " wrong-secrets-per-address, subscriptions-per-peer, subscribes-per-peer, reports-per-peer,"
+                    + " status-reports-per-peer, groups-per-peer, audit-entries-per-action, mirror-records-per-peer.")
     private List<String> limits = List.of();
 
     @CommandLine.Option(

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "deregister",
-        description = "Release your name and remove your offers",
+        description = "Release your name, and remove your offers and artifacts",
         footer = {
             "",
             "Anyone can then register the name. Your key and your files are kept.",

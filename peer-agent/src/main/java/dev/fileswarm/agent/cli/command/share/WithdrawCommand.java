@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         description = "Stop sharing files or artifacts",
         footer = {
             "",
-            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk. An unfinished download is cancelled, and its data is kept.",
+            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, but a snapshot is deleted. An unfinished download is cancelled, and its data is kept.",
             "",
             "Examples:",
             "  fileswarm withdraw big.iso",
