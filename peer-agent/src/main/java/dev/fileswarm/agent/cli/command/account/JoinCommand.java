@@ -121,6 +121,7 @@ public final class JoinCommand extends Command {
         fields.putAll(takeName(info));
         if (isInvited) tell(done + parsed.address().url());
         if (site != null && config().name().isPresent() && !SignedOut.is(invocation())) reportSite();
+        if (site != null && isKnown) output().note("this machine's site is now " + site);
         output().event(isFollowed() ? "joined" : "result", fields);
         return ExitStatus.OK;
     }
