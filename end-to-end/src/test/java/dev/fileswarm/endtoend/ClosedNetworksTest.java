@@ -1,6 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,6 +79,31 @@ class ClosedNetworksTest {
                 .toURL()
                 .openStream()) {
             assertThat(body).hasBinaryContent(Files.readAllBytes(file));
+        }
+    }
+
+    @Test
+    void a_gateway_reads_from_a_closed_mirror() throws Exception {
+        try (StandInHub hub = new StandInHub()) {
+            byte[] weights = Files.readAllBytes(file);
+            hub.add("org/model", Map.of("model.bin", weights));
+            hub.usedBy(closed("mirror"))
+                    .run("gateway", "--port=0", "--mirror=hf://org/*")
+                    .expect(0);
+            network.home("reader").run("register", "reader").expect(0);
+            Running gateway = network.home("reader").start("gateway", "--port=0", "--trust=mirror");
+            URI url = URI.create(gateway.await("gateway is at (\\S+)/").group(1) + "/org/model/resolve/main/model.bin");
+
+            // Requests fail until the mirror has published its patterns, and the tracker has found it closed.
+            await().dontCatchUncaughtExceptions()
+                    .atMost(Fileswarm.TIMEOUT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> {
+                        try (InputStream body = url.toURL().openStream()) {
+                            assertThat(body.readAllBytes()).isEqualTo(weights);
+                        }
+                    });
         }
     }
 

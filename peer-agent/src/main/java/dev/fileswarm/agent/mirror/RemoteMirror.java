@@ -94,6 +94,9 @@ final class RemoteMirror implements MirrorLink {
             addresses = info.addresses().stream()
                     .flatMap(address -> address.dialable().stream())
                     .toList();
+            // The tracker asks a closed machine to dial the one that is introduced to it.
+            if (addresses.stream().anyMatch(PeerAddress::closed))
+                tracker.people().introduce(name);
         } catch (TrackerException e) {
             if (!e.isPassing() || addresses.isEmpty()) throw e;
         }

@@ -126,7 +126,8 @@ final class PrivateTalks implements PoolListener, ChatListener {
 
     /** Who asked and could not open a link is told of: a person can open it from here. */
     void tellIfNotLinked(PeerName peer) {
-        if (asking.remove(peer)) told.tell(new Notice.Introduction(peer.value()));
+        // A peer that has a link by now, such as a gateway to this mirror, needs no help.
+        if (asking.remove(peer) && pool.find(peer).isEmpty()) told.tell(new Notice.Introduction(peer.value()));
     }
 
     @Override

@@ -60,7 +60,9 @@ final class NotFoundException extends AgentException {
                 REPOSITORY,
                 "No member that this Fileswarm gateway trusts ("
                         + trusted.stream().map(PeerName::value).collect(Collectors.joining(", "))
-                        + ") has imported or pushed " + id + ". One of them can run: " + importCommand(request));
+                        + ") mirrors " + id
+                        + ", or has imported or pushed it. Check those names. One of them can start its gateway with --mirror, or run: "
+                        + importCommand(request));
     }
 
     static NotFoundException ofImportedRevision(HubRequest request) {
