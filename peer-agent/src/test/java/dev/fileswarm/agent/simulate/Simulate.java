@@ -40,7 +40,7 @@ final class Simulate {
         SETS.put("3sites", () -> Scenario.of(60, 128).sites(3, 16).coarse(20, 1).titled("3 sites of 20"));
         SETS.put(
                 "10sites",
-                () -> Scenario.of(1_000, 128).sites(10, 16).coarse(50, 1).titled("10 sites of 100"));
+                () -> Scenario.of(1_000, 32).sites(10, 16).coarse(50, 1).titled("10 sites of 100"));
     }
 
     private static void putWithVariants(String name, Supplier<Scenario> base) {
