@@ -144,7 +144,7 @@ public final class SiteImports {
         reviewedNanos = nowNanos;
         isStale = false;
 
-        pace.review(isHeldBack ? Set.of() : usefulNeighbors(), nowNanos);
+        pace.review(isHeldBack ? Set.of() : usefulNeighbors(), backlogChunks(), nowNanos);
         survey();
         List<PeerName> others = neighbors.otherImporters(nowNanos).stream()
                 .filter(name -> !pace.isSlow(name))
@@ -161,6 +161,16 @@ public final class SiteImports {
             if (isNeighbor(peer.name) && isAwaited) useful.add(peer.name);
         }
         return useful;
+    }
+
+    private int backlogChunks() {
+        RankSet missing = new RankSet(overdueNanos.length);
+        board.copyMissingTo(missing);
+        int all = missing.size();
+        for (PeerQueue peer : peers) {
+            if (isNeighbor(peer.name) && !peer.isLed()) missing.removeAll(peer.holds);
+        }
+        return all - missing.size();
     }
 
     private void survey() {

@@ -29,6 +29,7 @@ final class SitePace {
     private final Set<PeerName> awaited = new HashSet<>();
 
     private long periodStartNanos;
+    private long startBacklogBytes;
     private long neighborBytes;
     private long slowNeighborBytes;
 
@@ -67,13 +68,16 @@ final class SitePace {
      * Judges the neighbors at the end of each period. They are judged together, because in a busy site any single link may be slow.
      *
      * @param useful the neighbors that have something to give now
+     * @param backlogChunks how many of the missing chunks they hold
      */
-    void review(Set<PeerName> useful, long nowNanos) {
+    void review(Set<PeerName> useful, int backlogChunks, long nowNanos) {
         awaited.retainAll(useful);
         long elapsedNanos = nowNanos - periodStartNanos;
         if (elapsedNanos >= patienceNanos()) {
-            double enoughBytes = Math.max(1, SLOW_RATIO * importRate.perSecond() * elapsedNanos / 1e9);
-            if (slowNeighborBytes >= enoughBytes) {
+            double expectedBytes = SLOW_RATIO * importRate.perSecond() * elapsedNanos / 1e9;
+            // Neighbors that pass on what they get are not slow, however little that is.
+            double enoughBytes = Math.max(1, Math.min(expectedBytes, startBacklogBytes / 2.0));
+            if (slowNeighborBytes >= Math.max(enoughBytes, (double) chunkBytes)) {
                 slow = Set.of();
             } else if (neighborBytes < enoughBytes) {
                 awaited.addAll(slow);
@@ -85,6 +89,7 @@ final class SitePace {
         periodStartNanos = nowNanos;
         neighborBytes = 0;
         slowNeighborBytes = 0;
+        startBacklogBytes = backlogChunks * chunkBytes;
         awaited.clear();
         awaited.addAll(useful);
     }

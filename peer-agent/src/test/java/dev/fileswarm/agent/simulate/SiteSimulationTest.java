@@ -36,7 +36,8 @@ class SiteSimulationTest {
         Result result = Simulation.run(twoZones().fault(fault, 1), MAX_SECONDS);
 
         assertThat(result.siteCopies()).isLessThan(1.3);
-        assertThat(result.ratio()).isLessThan(2);
+        // A slow machine would need eight times the bound to pass its share on.
+        assertThat(result.ratio()).isLessThan(2.5);
     }
 
     @ParameterizedTest

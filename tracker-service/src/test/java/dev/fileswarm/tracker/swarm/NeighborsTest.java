@@ -56,6 +56,18 @@ class NeighborsTest {
         assertThat(answer.path("importers")).isEmpty();
     }
 
+    @Test
+    void an_importer_hears_of_the_holders_in_its_site_only() {
+        TestPeer near = peerIn("oslo");
+        for (TestPeer holder : List.of(near, peerIn("rome")))
+            SwarmTest.announce(holder, SwarmTest.request(1, 1, SwarmTest.complete(content)))
+                    .is(200);
+
+        assertThat(join(peerIn("oslo"), "a", 1).path("holders"))
+                .map(holder -> holder.path("name").asString())
+                .containsExactly(near.name());
+    }
+
     private TestPeer peerIn(String site) {
         TestPeer peer = TestPeer.registered(api, TestPeer.freshName(site));
         peer.api()
