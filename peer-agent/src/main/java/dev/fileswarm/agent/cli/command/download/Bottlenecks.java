@@ -50,6 +50,9 @@ final class Bottlenecks {
                 String.join(", ", bound.peers()) + " is the only source and sends " + rate(bound)
                         + (bound.seconds() == 0 ? "" : " (latency " + millis(bound) + ")");
             case Bound.EVERYBODY_BUSY -> busy(bound);
+            case Bound.SITE_LINE ->
+                "the line into site " + bound.why() + ", or the senders beyond it ("
+                        + Count.rate(bound.bytesPerSecond()) + ")";
             case Bound.GROWING -> "no bottleneck yet; the speed is still ramping up";
             default -> bound.bound(); // reported by a newer agent
         };
