@@ -258,7 +258,7 @@ class HostileRequestsTest {
                 "listTags",
                 "getTag"));
         open.addAll(Set.of("listSubscriptions", "listRollouts", "getRollout", "listRolloutSubscribers"));
-        open.addAll(Set.of("getOverview", "getWriters", "getReaders", "listTagMoves"));
+        open.addAll(Set.of("getOverview", "getWriters", "getReaders", "listTagMoves", "listMirrorRecords"));
         assertThat(AccessTest.answeredToStrangers(api())).isEqualTo(open);
     }
 

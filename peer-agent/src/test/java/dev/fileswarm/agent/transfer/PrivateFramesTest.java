@@ -201,12 +201,18 @@ class PrivateFramesTest {
     /** A new frame that names a content needs a case above. Requests for a lane wrap a {@link Request}. */
     @Test
     void theseAreAllFramesThatNameAContent() {
-        assertThat(Stream.of(Frame.class.getPermittedSubclasses())
+        assertThat(recordsOf(Frame.class)
                         .filter(frame -> Stream.of(frame.getRecordComponents())
                                 .anyMatch(field -> field.getType() == ContentId.class))
                         .map(Class::getSimpleName))
                 .containsExactlyInAnyOrder(
                         "Follow", "Have", "HaveMore", "Suggest", "HashesRequest", "Request", "PresentGrant");
+    }
+
+    private static Stream<Class<?>> recordsOf(Class<?> type) {
+        return type.isRecord()
+                ? Stream.of(type)
+                : Stream.of(type.getPermittedSubclasses()).flatMap(PrivateFramesTest::recordsOf);
     }
 
     private void become(Asker kind) {
