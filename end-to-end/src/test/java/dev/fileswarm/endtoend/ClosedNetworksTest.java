@@ -95,8 +95,7 @@ class ClosedNetworksTest {
             URI url = URI.create(gateway.await("gateway is at (\\S+)/").group(1) + "/org/model/resolve/main/model.bin");
 
             // Requests fail until the mirror has published its patterns, and the tracker has found it closed.
-            await().dontCatchUncaughtExceptions()
-                    .atMost(Fileswarm.TIMEOUT)
+            await().atMost(Fileswarm.TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> {
@@ -119,7 +118,8 @@ class ClosedNetworksTest {
         Running push = anna.start("push", file.getParent().toString(), "model", "--readers", "office,bridge", "--wait");
         push.await("no path to office: .*subscribe a machine that both sides can reach");
         push.await("anna: no path");
-        assertThat(office.run("why").out()).contains("anna: no path", "open a port");
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() -> assertThat(office.run("why").out()).contains("anna: no path", "open a port"));
 
         subscribe("bridge");
         assertThat(push.awaitExit()).as(push.output()).isZero();

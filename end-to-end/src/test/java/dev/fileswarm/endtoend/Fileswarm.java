@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 
 /**
  * Runs commands as a user would, in one home: through the launcher, or in this JVM, which saves a JVM start for each command.
@@ -22,6 +23,11 @@ import java.util.function.Consumer;
 final class Fileswarm {
     /** The longest wait for a command or for its effect. */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    static {
+        // Tests share this JVM, so an exception on another test's thread must not end a wait.
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
+    }
 
     static final Path CHECKOUT =
             Path.of(System.getProperty("fileswarm.launcher")).normalize().getParent();

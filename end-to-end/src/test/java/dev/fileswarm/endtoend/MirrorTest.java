@@ -292,7 +292,7 @@ class MirrorTest {
     }
 
     private static ConditionFactory patiently() {
-        return await().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(1));
+        return await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(1));
     }
 
     private static String weights(String repository) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -108,7 +109,9 @@ class TrackerPageTest {
                     .expect(0)
                     .out();
             String gateway = started.replaceAll("(?s).*gateway is at (\\S+).*", "$1");
-            RestPeer.fetch(HttpRequest.newBuilder(URI.create(gateway + "org/model/resolve/main/%3Cb%3E.bin")));
+            URI file = URI.create(gateway + "org/model/resolve/main/%3Cb%3E.bin");
+            await().atMost(Fileswarm.TIMEOUT)
+                    .until(() -> RestPeer.fetch(HttpRequest.newBuilder(file)).statusCode() == 200);
         }
 
         open("mirrors");

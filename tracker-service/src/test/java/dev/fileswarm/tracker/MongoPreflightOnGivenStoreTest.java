@@ -72,9 +72,15 @@ class MongoPreflightOnGivenStoreTest {
         }
     }
 
+    /** Most cases wait out the timeout, so it is short. On a busy machine, the JVM's first TLS handshake needs a longer one. */
     private static String failure(String authority, String rest) {
+        String message = failure(authority, rest, 2_500);
+        return message.contains("no server responded in time") ? failure(authority, rest, 20_000) : message;
+    }
+
+    private static String failure(String authority, String rest, int timeoutMillis) {
         String text = "mongodb://" + authority + "/" + rest + (rest.contains("?") ? "&" : "?")
-                + "serverSelectionTimeoutMS=2500";
+                + "serverSelectionTimeoutMS=" + timeoutMillis;
         StartFailure failure = catchThrowableOfType(
                 StartFailure.class, () -> MongoPreflight.check(new MongoUri(text, MongoUri.VARIABLE)));
         assertThat(failure.exitStatus()).isEqualTo(StartFailure.FAILED);

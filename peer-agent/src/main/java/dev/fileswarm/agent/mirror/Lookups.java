@@ -46,13 +46,19 @@ final class Lookups<K, V> implements AutoCloseable {
 
     private final Lookup<K, V> lookup;
     private final Duration lifetime;
+    private final Duration maxWait;
     private final InstantSource clock;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     @GuardedBy("this")
     private final LinkedHashMap<K, Entry<V>> entries = new LinkedHashMap<>();
 
-    Lookups(Lookup<K, V> lookup, Duration lifetime, InstantSource clock) {
+    Lookups(Lookup<K, V> lookup, Duration lifetime) {
+        this(lookup, lifetime, WAIT, InstantSource.system());
+    }
+
+    Lookups(Lookup<K, V> lookup, Duration lifetime, Duration maxWait, InstantSource clock) {
+        this.maxWait = maxWait;
         this.lookup = lookup;
         this.lifetime = lifetime;
         this.clock = clock;
@@ -62,7 +68,7 @@ final class Lookups<K, V> implements AutoCloseable {
     synchronized V get(K key) throws MirrorException, InterruptedException {
         Entry<V> entry = entryOf(key);
         if (!entry.isRunning && !clock.instant().isBefore(entry.expiry)) start(key, entry);
-        long deadlineNanos = System.nanoTime() + WAIT.toNanos();
+        long deadlineNanos = System.nanoTime() + maxWait.toNanos();
         String knownNote = entry.note;
         while (entry.isRunning && entry.note.equals(knownNote) && !(entry.isSlow && entry.value != null)) {
             long remainingNanos = deadlineNanos - System.nanoTime();

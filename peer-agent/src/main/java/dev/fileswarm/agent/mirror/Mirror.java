@@ -17,7 +17,6 @@ import dev.fileswarm.agent.transfer.MirrorCalls;
 import dev.fileswarm.agent.wire.MirrorFrame;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,8 +30,7 @@ final class Mirror implements MirrorCalls.Handler, AutoCloseable {
     private final OwnRecords records;
     private final ContentReader reader;
     private final HubFiles files;
-    private final Lookups<HubSource, Resolved> revisions =
-            new Lookups<>(this::lookUp, BRANCH_LIFETIME, InstantSource.system());
+    private final Lookups<HubSource, Resolved> revisions = new Lookups<>(this::lookUp, BRANCH_LIFETIME);
 
     private record Resolved(MirroredCommit commit, List<MirrorRecord> records) {}
 

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +37,7 @@ final class Records implements AutoCloseable {
     Records(Path folder, MirrorSignatures signatures, MirrorRecordClient tracker) {
         this.folder = folder;
         this.signatures = signatures;
-        this.atTracker = new Lookups<>((key, _) -> ask(tracker, key), TRACKER_ANSWER_LIFETIME, InstantSource.system());
+        this.atTracker = new Lookups<>((key, _) -> ask(tracker, key), TRACKER_ANSWER_LIFETIME);
     }
 
     private static Optional<MirrorRecord> ask(MirrorRecordClient tracker, Key key) throws AgentException {

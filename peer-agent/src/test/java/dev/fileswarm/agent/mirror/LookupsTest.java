@@ -23,6 +23,7 @@ class LookupsTest {
                 return hub.find(key, notes);
             },
             Duration.ofMinutes(1),
+            /* maxWait= */ Duration.ofSeconds(30),
             () -> now);
 
     @BeforeEach
