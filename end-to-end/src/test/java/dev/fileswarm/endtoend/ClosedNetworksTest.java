@@ -119,7 +119,8 @@ class ClosedNetworksTest {
         push.await("no path to office: .*subscribe a machine that both sides can reach");
         push.await("anna: no path");
         await().atMost(Fileswarm.TIMEOUT)
-                .untilAsserted(() -> assertThat(office.run("why").out()).contains("anna: no path", "open a port"));
+                .untilAsserted(() -> assertThat(office.run("why").err()).contains("anna: no path", "open a port"));
+        assertThat(office.run("why").out().lines()).containsExactly("no downloads");
 
         subscribe("bridge");
         assertThat(push.awaitExit()).as(push.output()).isZero();

@@ -44,7 +44,7 @@ public final class WhyCommand extends Command {
         List<WhyReport> reports = HomeState.read(
                 home(), agent -> agent.downloads().why(chosen), store -> StoredDownloads.why(store, chosen));
         List<SubscriptionStatus> waiting = chosen.isEmpty() ? waitingSubscriptions() : List.of();
-        if (reports.isEmpty() && waiting.isEmpty()) output().done("no downloads");
+        if (reports.isEmpty() && (waiting.isEmpty() || !output().isForPerson())) output().done("no downloads");
         reports.forEach(this::show);
         waiting.forEach(this::showWaiting);
         output().result(Map.of("count", reports.size()));
@@ -64,8 +64,13 @@ public final class WhyCommand extends Command {
     private void showWaiting(SubscriptionStatus status) {
         String reason = Objects.requireNonNullElse(status.progress().reason(), "the download is starting");
         output().event("waiting", Map.of("artifact", status.artifact(), "why", reason));
-        output().line(status.artifact() + ": waiting for v" + status.wantedVersion());
-        output().paragraph("  ", reason);
+        String heading = status.artifact() + ": waiting for v" + status.wantedVersion();
+        if (output().isForPerson()) {
+            output().line(heading);
+            output().paragraph("  ", reason);
+        } else if (!output().isJson()) {
+            output().note(heading + ": " + reason); // piped stdout lists only downloads
+        }
     }
 
     private void show(WhyReport report) {
