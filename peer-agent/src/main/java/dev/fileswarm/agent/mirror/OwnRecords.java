@@ -6,6 +6,7 @@ import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.MirrorRecordClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerLoop;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,22 +15,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Signs and stores a mirror's records, and publishes them in the background. Thread-safe. */
 final class OwnRecords implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OwnRecords.class);
-    private static final Duration FIRST_RETRY = Duration.ofMillis(100);
-    private static final Duration LONGEST_RETRY = Duration.ofSeconds(15);
+
+    /** Each new record wakes the loop, so the period does not matter. */
+    private static final Duration PERIOD = Duration.ofHours(1);
 
     private final PeerName self;
     private final Records records;
     private final MirrorSignatures signatures;
     private final MirrorRecordClient tracker;
     private final BlockingQueue<MirrorRecord> unpublished = new LinkedBlockingQueue<>();
-    private final Thread publisher =
-            Thread.ofVirtual().name("fileswarm-mirror-records").unstarted(this::publishAll);
+    private final TrackerLoop publisher =
+            new TrackerLoop("publish mirror records", PERIOD, new Semaphore(0), this::publishAll);
+
+    // Used by the loop alone. A batch that has failed is sent again.
+    private final List<MirrorRecord> batch = new ArrayList<>();
+    private boolean hasWarned;
 
     OwnRecords(PeerName self, Records records, MirrorSignatures signatures, MirrorRecordClient tracker) {
         this.self = self;
@@ -63,45 +70,32 @@ final class OwnRecords implements AutoCloseable {
         MirrorRecord record = signatures.sign(self, MirrorRecord.unsigned(subject, value, path, discardedAt, time));
         records.store(self, record);
         unpublished.add(record);
+        publisher.wake();
         return record;
     }
 
-    private void publishAll() {
-        try {
-            while (true) {
-                List<MirrorRecord> batch = new ArrayList<>(List.of(unpublished.take()));
-                unpublished.drainTo(batch, MirrorRecordClient.MAX_RECORDS - 1);
-                publish(batch);
-            }
-        } catch (InterruptedException e) {
-            log.debug("The mirror stops publishing its records");
-        }
-    }
-
-    private void publish(List<MirrorRecord> batch) throws InterruptedException {
-        boolean hasWarned = false;
-        for (long millis = FIRST_RETRY.toMillis(); ; millis = Math.min(2 * millis, LONGEST_RETRY.toMillis())) {
+    private void publishAll() throws TrackerException {
+        while (!batch.isEmpty() || unpublished.drainTo(batch, MirrorRecordClient.MAX_RECORDS) > 0) {
             try {
                 tracker.publish(batch);
-                return;
-            } catch (TrackerException e) {
-                String code = e instanceof TrackerProblemException problem ? problem.code() : "";
-                if (code.equals(ProblemCode.VALIDATION_FAILED)) {
-                    log.warn("the tracker refuses records of this mirror: {}", e.getMessage());
-                    return;
-                }
-                if (code.equals(ProblemCode.NOT_FOUND) && !hasWarned) {
+            } catch (TrackerProblemException e) {
+                if (e.is(ProblemCode.NOT_FOUND) && !hasWarned) {
                     log.warn("other gateways cannot use this mirror until the tracker is upgraded");
                     hasWarned = true;
                 }
-                log.debug("cannot publish the mirror's records: {}", e.getMessage());
+                if (!e.is(ProblemCode.VALIDATION_FAILED)) throw e;
+                log.warn("the tracker refuses records of this mirror: {}", e.getMessage());
             }
-            Thread.sleep(millis);
+            batch.clear();
         }
     }
 
     @Override
     public void close() {
-        publisher.interrupt();
+        try {
+            publisher.stop();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
