@@ -40,34 +40,6 @@ public record Measurements(
         NAMING
     }
 
-    /** Of a machine without a site. */
-    public Measurements(
-            Stage stage,
-            long bytesPerSecond,
-            List<SourceMeasurement> sources,
-            List<ChunkIndex> firstUnheld,
-            int unheldCount,
-            PeerName lastOwing,
-            String trackerTrouble,
-            String reaching,
-            String whyNobody,
-            double writingShare,
-            boolean isHeldBack) {
-        this(
-                stage,
-                bytesPerSecond,
-                sources,
-                firstUnheld,
-                unheldCount,
-                lastOwing,
-                trackerTrouble,
-                reaching,
-                whyNobody,
-                writingShare,
-                isHeldBack,
-                null);
-    }
-
     public Measurements {
         sources = List.copyOf(sources);
         firstUnheld = List.copyOf(firstUnheld);

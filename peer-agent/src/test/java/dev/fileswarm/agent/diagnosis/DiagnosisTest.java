@@ -44,21 +44,22 @@ class DiagnosisTest {
     }
 
     private static Measurements fetching(SourceMeasurement... sources) {
-        return new Measurements(Stage.FETCHING, 2_000_000, List.of(sources), List.of(), 0, null, "", "", "", 0, false);
+        return new Measurements(
+                Stage.FETCHING, 2_000_000, List.of(sources), List.of(), 0, null, "", "", "", 0, false, null);
     }
 
     private static Measurements nobody(String trackerTrouble, String reaching, String why) {
         return new Measurements(
-                Stage.FETCHING, 0, List.of(), List.of(), 0, null, trackerTrouble, reaching, why, 0, false);
+                Stage.FETCHING, 0, List.of(), List.of(), 0, null, trackerTrouble, reaching, why, 0, false, null);
     }
 
     private static Measurements at(Stage stage, SourceMeasurement... sources) {
-        return new Measurements(stage, 0, List.of(sources), List.of(), 0, null, "", "", "", 0, false);
+        return new Measurements(stage, 0, List.of(sources), List.of(), 0, null, "", "", "", 0, false, null);
     }
 
     private static Measurements lacking(SourceMeasurement... sources) {
         return new Measurements(
-                Stage.FETCHING, 2_000_000, List.of(sources), List.of(SEVENTEEN), 1, null, "", "", "", 0, false);
+                Stage.FETCHING, 2_000_000, List.of(sources), List.of(SEVENTEEN), 1, null, "", "", "", 0, false, null);
     }
 
     private static List<Finding> find(Measurements measured) {
@@ -130,8 +131,8 @@ class DiagnosisTest {
 
     @Test
     void the_limit_bounds_it_from_the_first_request_that_has_to_wait() {
-        Measurements heldBack =
-                new Measurements(Stage.FETCHING, 0, List.of(roomy("bob")), List.of(), 0, null, "", "", "", 0, true);
+        Measurements heldBack = new Measurements(
+                Stage.FETCHING, 0, List.of(roomy("bob")), List.of(), 0, null, "", "", "", 0, true, null);
 
         assertThat(Diagnosis.of(heldBack, new Line(16_384, 0, false)))
                 .containsExactly(new Finding.YourLimit(16_384, 0));
@@ -164,7 +165,7 @@ class DiagnosisTest {
     @Test
     void the_disk_bounds_it_when_links_wait_and_writing_takes_the_time() {
         Measurements slowDisk = new Measurements(
-                Stage.FETCHING, 9, List.of(waiting("bob", 0.875)), List.of(), 0, null, "", "", "", 0.8, false);
+                Stage.FETCHING, 9, List.of(waiting("bob", 0.875)), List.of(), 0, null, "", "", "", 0.8, false, null);
 
         assertThat(find(slowDisk)).containsExactly(new Finding.Disk(0.875));
     }
@@ -238,7 +239,8 @@ class DiagnosisTest {
                 "",
                 "",
                 0,
-                false);
+                false,
+                null);
 
         assertThat(find(ending)).containsExactly(new Finding.OneLink(new PeerName("bob"), 1_000_000, 0.02));
     }
@@ -261,7 +263,8 @@ class DiagnosisTest {
                 "",
                 "",
                 0,
-                false);
+                false,
+                null);
 
         assertThat(find(away))
                 .containsExactly(
