@@ -12,7 +12,7 @@ final class SitePace {
     private static final double MIN_PATIENCE_SECONDS = 2.5;
     private static final double MAX_PATIENCE_SECONDS = 120;
 
-    /** An importer has several chunks under way at once. */
+    /** An importer pipelines its requests, so one chunk can take as long as this many. */
     private static final int PATIENCE_CHUNKS = 3;
 
     private static final double ASSUMED_BYTES_PER_SECOND = 1 << 20;

@@ -17,7 +17,7 @@ public sealed interface MirrorFrame extends Frame {
     }
 
     /**
-     * An empty text means that the sender is no mirror.
+     * An empty text means that the sender does not run a mirror.
      *
      * @param data from position to limit; from the codec, valid until the next frame is read
      */

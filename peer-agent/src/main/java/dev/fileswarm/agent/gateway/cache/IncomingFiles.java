@@ -76,7 +76,7 @@ public final class IncomingFiles {
     }
 
     /**
-     * Starts or resumes a file, and reserves its whole size. Empty if there is no room.
+     * Starts or resumes a file, and reserves its whole size. Returns empty if the cache lacks the space.
      *
      * @param name a valid file name, which is not open already
      */
