@@ -28,6 +28,9 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     private static final int MAX_EVENTS = 1_000;
     private static final long ANNOUNCE_MILLIS = 200;
 
+    /** Ends the wait for events, and is not passed on. */
+    private static final AgentEvent WAKE_UP = new AgentEvent.Note("");
+
     private final PartFile part;
     private final Library library;
     private final BlameList blames;
@@ -49,13 +52,17 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     DownloadSummary relayUntilEnd(RunningDownload download) throws InterruptedException {
         while (!hasEnded) {
             AgentEvent event = events.poll(ANNOUNCE_MILLIS, TimeUnit.MILLISECONDS);
-            if (event != null) listener.on(event);
+            if (event != null) relay(event);
             relayImports();
             announce();
         }
-        for (AgentEvent event = events.poll(); event != null; event = events.poll()) listener.on(event);
+        for (AgentEvent event = events.poll(); event != null; event = events.poll()) relay(event);
         relayImports();
         return download.await();
+    }
+
+    private void relay(AgentEvent event) {
+        if (!event.equals(WAKE_UP)) listener.on(event);
     }
 
     /** Not through the queue, which drops events. */
@@ -114,6 +121,7 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     @Override
     public void ended(DownloadSummary summary) {
         hasEnded = true;
+        tell(WAKE_UP);
     }
 
     @Override
