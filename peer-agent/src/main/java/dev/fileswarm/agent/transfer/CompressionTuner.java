@@ -35,7 +35,12 @@ final class CompressionTuner {
 
     private boolean compresses = true;
     private boolean isTrial;
+    private boolean isFirstWindow;
     private long bytesSinceTrial;
+
+    /** Small deltas put little on the wire, so a trial that they have won is repeated only when the total has reached this. */
+    private long nextTrialWireBytes;
+
     private double compressedBytesPerNano;
     private double rawBytesPerNano;
     private long nextTrialNanos;
@@ -68,10 +73,15 @@ final class CompressionTuner {
             compresses = true;
             isTrial = false;
             bytesSinceTrial = 0;
+            nextTrialWireBytes = 0;
+            nextTrialNanos = nowNanos;
+            isFirstWindow = true;
             startWindow(totals, nowNanos);
-        } else if (elapsedNanos >= WINDOW_NANOS || isHopelessTrial(totals, elapsedNanos)) {
+        } else if (elapsedNanos >= WINDOW_NANOS
+                || isHopelessTrial(totals, elapsedNanos)
+                || isFirstTrialDue(elapsedNanos)) {
             double load = (double) (totals.busyNanos() - windowStart.busyNanos()) / elapsedNanos;
-            endWindow(goodput(totals, elapsedNanos), load, nowNanos);
+            endWindow(goodput(totals, elapsedNanos), load, totals.wireBytes(), nowNanos);
             startWindow(totals, nowNanos);
         }
         windowBytes += rawBytes;
@@ -82,6 +92,11 @@ final class CompressionTuner {
     private double goodput(Totals totals, long elapsedNanos) {
         boolean isSlowLine = totals.wireBytes() - windowStart.wireBytes() < SLOW_LINE_BYTES_PER_NANO * elapsedNanos;
         return isSlowLine && !compresses ? 0 : (double) windowBytes / elapsedNanos;
+    }
+
+    /** The first window of a transfer ends early, since a fast link loses most of its time. */
+    private boolean isFirstTrialDue(long elapsedNanos) {
+        return isFirstWindow && elapsedNanos >= MIN_TRIAL_NANOS && windowBytes >= MIN_BYTES_PER_TRIAL;
     }
 
     private boolean isHopelessTrial(Totals totals, long elapsedNanos) {
@@ -97,13 +112,17 @@ final class CompressionTuner {
         windowBytes = 0;
     }
 
-    private void endWindow(double bytesPerNano, double load, long nowNanos) {
+    private void endWindow(double bytesPerNano, double load, long wireBytes, long nowNanos) {
+        if (isTrial) nextTrialWireBytes = wireBytes + MIN_BYTES_PER_TRIAL;
+        isFirstWindow = false;
         isTrial = false;
         if (compresses) compressedBytesPerNano = bytesPerNano;
         else rawBytesPerNano = bytesPerNano;
 
         if (compresses && load < LIGHT_LOAD) return;
-        if (nowNanos - nextTrialNanos >= 0 && bytesSinceTrial >= MIN_BYTES_PER_TRIAL) {
+        if (nowNanos - nextTrialNanos >= 0
+                && bytesSinceTrial >= MIN_BYTES_PER_TRIAL
+                && wireBytes >= nextTrialWireBytes) {
             isTrial = true;
             bytesSinceTrial = 0;
             nextTrialNanos = nowNanos + TRIAL_INTERVAL_NANOS;

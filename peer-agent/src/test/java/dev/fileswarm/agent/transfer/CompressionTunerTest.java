@@ -17,9 +17,13 @@ class CompressionTunerTest {
 
     /** Sends for 30 s, and returns the share of that time with compression on. */
     private double compressedShare(double linkBytesPerSecond) {
+        return compressedShare(linkBytesPerSecond, 30);
+    }
+
+    private double compressedShare(double linkBytesPerSecond, int seconds) {
         long startNanos = nowNanos;
         long compressedNanos = 0;
-        while (nowNanos - startNanos < 30_000_000_000L) {
+        while (nowNanos - startNanos < seconds * 1_000_000_000L) {
             tuner.sending(FRAME_BYTES, new CompressionTuner.Totals(busyNanos, wireBytes), nowNanos);
             wireBytes += FRAME_BYTES / (tuner.compresses() ? shrinkFactor : 1);
             long workNanos = tuner.compresses() ? (long) (FRAME_BYTES * 1e9 / compressBytesPerSecond) : 0;
@@ -50,6 +54,16 @@ class CompressionTunerTest {
     }
 
     @Test
+    void trials_add_little_to_small_deltas() {
+        shrinkFactor = 40;
+        compressBytesPerSecond = 20e6;
+
+        compressedShare(12e6);
+
+        assertThat(wireBytes / (30 * compressBytesPerSecond)).isBetween(0.025, 0.027);
+    }
+
+    @Test
     void a_busy_machine_goes_on_compressing_on_a_slow_line_only() {
         compressBytesPerSecond = 10e6;
 
@@ -61,5 +75,13 @@ class CompressionTunerTest {
     void a_link_that_is_faster_than_the_processor_does_not_until_it_slows_down() {
         assertThat(compressedShare(1200e6)).isLessThan(0.05);
         assertThat(compressedShare(10e6)).isGreaterThan(0.98);
+    }
+
+    @Test
+    void each_short_transfer_on_a_fast_link_soon_goes_raw() {
+        for (int transfer = 0; transfer < 3; transfer++) {
+            assertThat(compressedShare(3000e6, 1)).isLessThan(0.07);
+            nowNanos += CompressionTuner.WINDOW_NANOS;
+        }
     }
 }
