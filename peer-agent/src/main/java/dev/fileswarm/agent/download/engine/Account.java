@@ -151,6 +151,7 @@ final class Account {
 
     /** What is missing, whatever is being done about it. */
     private String missing() {
+        if (lacksSources() && !sources.whyNoClosedHolder().isEmpty()) return "no source can be reached";
         if (peers.isEmpty()) return "no source online";
         int without = selection.chunksWithoutHolder();
         return without > 0 ? "no source online for " + Count.of(without, "chunk") : "the sources are busy or silent";

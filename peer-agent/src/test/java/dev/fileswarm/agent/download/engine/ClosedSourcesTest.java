@@ -46,7 +46,9 @@ class ClosedSourcesTest {
                 new DownloadEvent.DialFailed(laptop.name(), DialFailedException.Kind.UNREACHABLE, "no path"), SECOND);
         download.act(SECOND);
 
-        assertThat(download.progress(SECOND).waiting()).contains("no path");
+        assertThat(download.progress(SECOND).waiting())
+                .startsWith("no source can be reached")
+                .contains("no path");
     }
 
     private static Source holder(String name, boolean closed) {

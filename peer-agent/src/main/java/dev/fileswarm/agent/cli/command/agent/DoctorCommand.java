@@ -55,6 +55,7 @@ public final class DoctorCommand extends Command {
 
     private void show(Finding finding) {
         String passed = isAboutSubscription(finding) || isAboutKeys(finding) ? "note" : "ok";
+        if (finding.why() != null) passed = output().wording("note", passed);
         String verdict = finding.isFine() ? passed : output().wording("FAIL", "WRONG");
         String text = output().wording(finding.summary(), finding.found());
         output().line(
