@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.hash.StreamHasher;
 import dev.fileswarm.agent.library.Library;
@@ -9,6 +10,8 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Scope;
 import dev.fileswarm.agent.model.ScopedContent;
+import dev.fileswarm.agent.store.FuseVolume;
+import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -79,6 +82,27 @@ class IncomingFilesTest {
         files.discardExpired(Instant.now().plus(Duration.ofHours(25)));
         assertThat(folder.resolve("incoming/a")).doesNotExist();
         assertThat(cache.usedBytes()).isZero();
+    }
+
+    @Test
+    void a_file_resumes_after_another_program_has_filled_the_disk(@TempDir Path scratch) throws Exception {
+        try (FuseVolume disk = FuseVolume.exfat(scratch, 8)) {
+            folder = disk.root();
+            start();
+            Path filler = folder.resolve("filler");
+            try (IncomingFile file = files.open("a", SIZE).orElseThrow()) {
+                Files.write(filler, new byte[(int) Files.getFileStore(folder).getUsableSpace() - 400_000]);
+                assertThatThrownBy(() -> file.append(ByteBuffer.wrap(bytes))).hasMessageContaining("No space");
+            }
+            assertThat(files.open("a", SIZE)).isEmpty();
+
+            Files.write(filler, new byte[0]);
+            try (IncomingFile file = files.open("a", SIZE).orElseThrow()) {
+                assertThat(file.sizeBytes()).isPositive();
+                file.append(ByteBuffer.wrap(bytes).position((int) file.sizeBytes()));
+                assertThat(file.commit()).isEqualTo(TestTree.idOf(bytes));
+            }
+        }
     }
 
     private void start() throws IOException {
