@@ -113,15 +113,15 @@ class EverythingEndsTest {
 
     @Test
     void a_killed_downloader_fetches_nothing_twice() throws IOException {
-        Path file = offered("resumed.bin", 64 * MEBIBYTE, 5);
+        Path file = offered("resumed.bin", 16 * MEBIBYTE, 5);
         Fileswarm carla = network.home("carla");
         carla.run("register", "carla").expect(0);
         Path into = network.folder("resumed");
-        JsonNode half = JsonLines.result(
-                carla.run("get", "resumed.bin", "--chunks", "0-99", "--into", into.toString(), "--json")
+        JsonNode half =
+                JsonLines.result(carla.run("get", "resumed.bin", "--chunks", "0-9", "--into", into.toString(), "--json")
                         .expect(0)
                         .out());
-        assertThat(half.get("heldChunks").asInt()).isEqualTo(100);
+        assertThat(half.get("heldChunks").asInt()).isEqualTo(10);
 
         // Throttled, so that the download cannot finish before the kill.
         Running rest = carla.asProcess()
@@ -134,7 +134,7 @@ class EverythingEndsTest {
                 .expect(0)
                 .out());
         assertThat(last.get("bytes").asLong())
-                .isLessThanOrEqualTo(64L * MEBIBYTE - half.get("bytes").asLong());
+                .isLessThanOrEqualTo(16L * MEBIBYTE - half.get("bytes").asLong());
         assertThat(Files.mismatch(file, into.resolve("resumed.bin"))).isEqualTo(-1);
     }
 

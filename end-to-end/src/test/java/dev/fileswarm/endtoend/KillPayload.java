@@ -30,8 +30,8 @@ enum KillPayload {
         }
     };
 
-    /** The size, to within a few kilobytes. */
-    static final int BYTES = 64 << 20;
+    /** The size, to within a few kilobytes. A download must outlast the kill, and is many times faster with the launcher's own JVM options. */
+    static final int BYTES = (Boolean.getBoolean("fileswarm.processes") ? 64 : 24) << 20;
 
     private final String shareCommand;
 

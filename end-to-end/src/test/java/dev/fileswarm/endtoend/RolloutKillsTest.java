@@ -28,6 +28,9 @@ class RolloutKillsTest {
     private static final List<String> SUBSCRIBERS = NAMES.subList(1, NAMES.size());
     private static final int FILES = 50;
 
+    /** A new version is compared at once, and a known one about once a second. */
+    private static final int PASSES_PER_RECHECK = 20;
+
     /** The download takes about a second at the subscribers' limit, and the hook half of one. */
     private static final int ROLLOUT_MILLIS = 2_000;
 
@@ -125,15 +128,15 @@ class RolloutKillsTest {
         Set<Path> seen = new HashSet<>();
         Set<String> started = new HashSet<>();
         boolean isLastPass = false;
-        while (!isLastPass) {
+        for (int pass = 0; !isLastPass; pass++) {
             isLastPass = isOver.get();
             for (String name : SUBSCRIBERS) {
                 Path current = into(name).resolve("current");
                 if (Files.exists(current, LinkOption.NOFOLLOW_LINKS)) started.add(name);
                 if (!started.contains(name)) continue;
                 Path version = current.toRealPath();
-                KillPayload.assertSame(folder.resolve("files").resolve(version.getFileName()), version, name);
-                seen.add(version);
+                if (seen.add(version) || isLastPass || pass % PASSES_PER_RECHECK == 0)
+                    KillPayload.assertSame(folder.resolve("files").resolve(version.getFileName()), version, name);
             }
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }

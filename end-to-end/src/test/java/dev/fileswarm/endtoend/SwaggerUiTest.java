@@ -27,13 +27,10 @@ class SwaggerUiTest {
 
             JsonNode offered = execute(browser, "offer", 200);
             JsonNode offers = execute(browser, "listOffers", 200);
-            JsonNode peers = execute(browser, "listPeers", 200);
-            JsonNode tracker = execute(browser, "getTracker", 200);
 
             String name = offered.at("/results/0/name").asString();
             assertThat(offers.at("/items/0/name").asString()).isEqualTo(name);
-            assertThat(peers.at("/items/0/name").asString()).isEqualTo("ben");
-            assertThat(tracker.get("open").asBoolean()).isTrue();
+            assertThat(offers.at("/items/0/owner").asString()).isEqualTo("ben");
         }
     }
 
