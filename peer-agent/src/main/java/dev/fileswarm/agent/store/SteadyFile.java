@@ -23,6 +23,11 @@ import java.util.Set;
  * is interrupted, it finishes what it does and leaves the interrupt for later. Never opened through a link.
  */
 public final class SteadyFile implements AutoCloseable {
+    private static final Set<OpenOption> READING = Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+    private static final Set<OpenOption> WRITING = Set.of(StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    private static final Set<OpenOption> CREATING =
+            Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE, LinkOption.NOFOLLOW_LINKS);
+
     private final Object openLock = new Object();
     private final Set<OpenOption> options;
     private final Object fileKey;
@@ -40,11 +45,16 @@ public final class SteadyFile implements AutoCloseable {
     }
 
     private SteadyFile(Path path, Set<OpenOption> options, FileChannel channel) throws IOException {
+        this(path, options, channel, true);
+    }
+
+    /** @param isTracked whether it notices that its name leads to another file, which costs a {@code stat} */
+    private SteadyFile(Path path, Set<OpenOption> options, FileChannel channel, boolean isTracked) throws IOException {
         this.path = path;
         this.options = options;
         this.channel = channel;
         try {
-            this.fileKey = keyOf(path);
+            this.fileKey = isTracked ? keyOf(path) : null;
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -68,11 +78,16 @@ public final class SteadyFile implements AutoCloseable {
         return new SteadyFile(path, withoutLinks(options), FileChannel.open(path, creating, attributes));
     }
 
-    /** Opens a file for writing, and creates it with the attributes if it is missing. */
+    /** Opens a file for a few writes, and creates it with the attributes if it is missing. */
     public static SteadyFile openOrCreate(Path path, FileAttribute<?>... attributes) throws IOException {
-        Set<OpenOption> options = withoutLinks(Set.of(StandardOpenOption.WRITE));
-        Set<OpenOption> creating = withoutLinks(Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE));
-        return new SteadyFile(path, options, FileChannel.open(path, creating, attributes));
+        return new SteadyFile(path, WRITING, FileChannel.open(path, CREATING, attributes), false);
+    }
+
+    /** Opens a file, {@linkplain #read reads} and closes it. */
+    public static void readOnce(Path path, ByteBuffer into, long position) throws IOException {
+        try (SteadyFile file = new SteadyFile(path, READING, FileChannel.open(path, READING), false)) {
+            file.read(into, position);
+        }
     }
 
     private static SteadyFile open(Path path, Set<OpenOption> options) throws IOException {
@@ -180,7 +195,7 @@ public final class SteadyFile implements AutoCloseable {
         synchronized (openLock) {
             if (channel != broken || closed) return;
             FileChannel again = FileChannel.open(path, options);
-            if (!Objects.equals(fileKey, keyOf(path))) {
+            if (fileKey != null && !fileKey.equals(keyOf(path))) {
                 again.close();
                 throw new FileSystemException(path.toString(), null, "it was replaced by another file");
             }

@@ -43,7 +43,16 @@ public record Umask(int bits) {
 
     /** Gives a file the permissions that it would have if the command had created it. */
     public void applyToFile(Path file, boolean isExecutable) throws IOException {
-        Permissions.set(file, (isExecutable ? ALL : PLAIN) & ~bits);
+        Permissions.set(file, fileMode(isExecutable));
+    }
+
+    /** Whether a file of this mode has those permissions already. */
+    public boolean isAppliedTo(int mode, boolean isExecutable) {
+        return (mode & ALL) == fileMode(isExecutable);
+    }
+
+    private int fileMode(boolean isExecutable) {
+        return (isExecutable ? ALL : PLAIN) & ~bits;
     }
 
     /** Gives a folder the permissions that it would have if the command had created it. */

@@ -43,6 +43,7 @@ final class KeptVersions {
     private final Consumer<String> notices;
     private long wireBytes;
     private long lastSealed;
+    private boolean wasSealedWhole;
 
     KeptVersions(
             SubscribedFolder folder,
@@ -102,6 +103,8 @@ final class KeptVersions {
      */
     Changes checkLive(ArtifactVersion live, boolean wasChecked, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
+        // Sealing has checked every file a moment ago, and no hook has run since.
+        if (live.number() == lastSealed && wasSealedWhole && subscription.onUpdate() == null) return Changes.NONE;
         Version version = folder.state().find(live.number()).orElseThrow();
         try (VersionFiles files = store.filesOf(version)) {
             if (files == null && wasChecked && Files.exists(folder.rootOf(version))) return Changes.NONE;
@@ -189,14 +192,13 @@ final class KeptVersions {
                 .filter(linked -> linked.number() != version.number() && Files.exists(folder.rootOf(linked)))
                 .orElse(null);
         Path top = folder.folderOf(version.number());
-        if (former != null)
-            Modes.seal(
-                    top,
-                    FileStatus.of(top, LinkOption.NOFOLLOW_LINKS),
-                    folder.current().toRealPath());
+        if (former != null) {
+            Path formerTop = folder.current().toRealPath();
+            Modes.tighten(top, FileStatus.of(top, LinkOption.NOFOLLOW_LINKS), formerTop, FileStatus.of(formerTop));
+        }
         try (VersionFiles files = store.filesOf(version)) {
-            if (files != null)
-                files.seal(former == null ? null : folder.rootOf(former).toRealPath());
+            Path formerRoot = former == null ? null : folder.rootOf(former).toRealPath();
+            wasSealedWhole = files != null && files.seal(formerRoot).isEmpty();
         }
         lastSealed = version.number();
     }

@@ -43,24 +43,25 @@ final class Modes {
         }
     }
 
+    /** Makes a file read-only. */
+    static void seal(Path path, FileStatus status) throws IOException {
+        int sealed = sealedMode(status);
+        if (sealed != (status.mode() & PERMISSIONS)) set(path, "mode", sealed);
+    }
+
+    private static int sealedMode(FileStatus status) {
+        return status.mode() & (status.kind() == FileStatus.Kind.FOLDER ? PERMISSIONS : PERMISSIONS & ~WRITE);
+    }
+
     /**
-     * Makes a file read-only. A file or a folder also loses the rights that group and others lack on its predecessor, and then
-     * gets that one's owner and group, so that the same accounts can use it.
+     * Takes from a sealed file or a folder the rights that group and others lack on its predecessor. It then gets that one's owner and
+     * group, so that the same accounts can use it.
      *
-     * @param predecessor the real path of what had this name in the former version; null for nothing
+     * @param predecessor the real path of what had this name in the former version
      */
-    static void seal(Path path, FileStatus status, @Nullable Path predecessor) throws IOException {
-        int mode = status.mode() & PERMISSIONS;
-        int sealed = status.kind() == FileStatus.Kind.FOLDER ? mode : mode & ~WRITE;
-        if (sealed != mode) set(path, "mode", sealed);
-        if (predecessor == null) return;
-        FileStatus former;
-        try {
-            former = FileStatus.of(predecessor, LinkOption.NOFOLLOW_LINKS);
-        } catch (FileSystemException e) {
-            return; // the entry is new
-        }
+    static void tighten(Path path, FileStatus status, Path predecessor, FileStatus former) throws IOException {
         if (former.kind() != status.kind()) return;
+        int sealed = sealedMode(status);
         int tightened = sealed & allowedBy(former.mode());
         // A path that leads through a link is in another place, which the publisher may have chosen.
         if (tightened == sealed || !predecessor.toRealPath().equals(predecessor)) return;

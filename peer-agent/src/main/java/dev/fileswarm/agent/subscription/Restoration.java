@@ -92,8 +92,8 @@ final class Restoration implements AutoCloseable {
     }
 
     private void takeFrom(VersionFiles source) throws IOException, InterruptedException {
-        source.walk((entry, path, finding, _) -> {
-            if (finding != VersionFiles.Finding.INTACT || !(entry instanceof TreeEntry.File found)) return;
+        source.forEachIntact((entry, path) -> {
+            if (!(entry instanceof TreeEntry.File found)) return;
             for (TreeEntry.File file : missing.getOrDefault(found.content(), List.of())) place(found, path, file);
             missing.remove(found.content());
         });

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.subscription;
 
+import dev.fileswarm.agent.hash.ParallelMap;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.TreeEntry;
@@ -16,21 +17,19 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Objects;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the files of a downloaded version with its index, and works on the unchanged ones. Follows no symbolic link. */
 final class VersionFiles implements AutoCloseable {
-    enum Finding {
-        INTACT,
-        MISSING,
-        EDITED
+    /** Hears of entries in index order. */
+    interface Visitor {
+        void visit(TreeEntry entry, Path path) throws IOException;
     }
 
-    /** Hears of entries in index order. A missing one has no status. */
-    interface Visitor {
-        void visit(TreeEntry entry, Path path, Finding finding, @Nullable FileStatus status) throws IOException;
-    }
+    /** The status of an entry, and of what has its name in another copy. Null if it is missing or cannot be examined. */
+    private record Statuses(
+            @Nullable FileStatus own, @Nullable FileStatus former) {}
 
     private final TreeIndex index;
     private final Path root;
@@ -69,35 +68,46 @@ final class VersionFiles implements AutoCloseable {
     }
 
     Changes changes() throws IOException, InterruptedException {
-        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
-        walk((entry, _, finding, _) -> {
-            if (finding == Finding.MISSING) changes.missing().add(entry);
-            if (finding == Finding.EDITED) changes.edited().add(entry);
-        });
-        return changes;
+        Walk walk = new Walk();
+        ParallelMap.run(
+                index.entries(),
+                entry -> FileStatus.find(locate(entry)),
+                (entry, status) -> walk.visit(entry, status.orElse(null)));
+        return walk.changes;
     }
 
     /**
-     * Makes the files read-only, since other versions may share them, and keeps the modes that were tightened in another copy.
+     * Makes the files read-only, since other versions may share them, and keeps the modes that were tightened in another copy. Returns
+     * the {@link #changes}.
      *
      * @param former the real path of the root of that copy; null for none
      */
-    void seal(@Nullable Path former) throws IOException, InterruptedException {
-        walk((entry, path, finding, status) -> {
-            if (finding != Finding.INTACT || entry instanceof TreeEntry.Link) return;
-            Modes.seal(
-                    path,
-                    Objects.requireNonNull(status),
-                    former == null ? null : BodyRange.locate(index, former, entry));
+    Changes seal(@Nullable Path former) throws IOException, InterruptedException {
+        Walk walk = new Walk();
+        ParallelMap.run(index.entries(), entry -> statusesOf(entry, former), (entry, found) -> {
+            FileStatus intact = walk.visit(entry, found.own());
+            if (intact == null || entry instanceof TreeEntry.Link) return;
+            Modes.seal(locate(entry), intact);
+            if (former != null && found.former() != null && !found.former().isSameFile(intact))
+                Modes.tighten(locate(entry), intact, BodyRange.locate(index, former, entry), found.former());
         });
+        return walk.changes;
+    }
+
+    private Statuses statusesOf(TreeEntry entry, @Nullable Path former) throws IOException {
+        return new Statuses(
+                FileStatus.find(locate(entry)).orElse(null),
+                former == null
+                        ? null
+                        : FileStatus.find(BodyRange.locate(index, former, entry))
+                                .orElse(null));
     }
 
     /** Deletes the unchanged entries. Files that were added or edited stay, with the folders above them. */
     void delete() throws IOException, InterruptedException {
         Deque<Path> folders = new ArrayDeque<>();
         try (Modes.Unlocked unlocked = new Modes.Unlocked()) {
-            walk((entry, path, finding, _) -> {
-                if (finding != Finding.INTACT) return;
+            forEachIntact((entry, path) -> {
                 unlocked.parentOf(path);
                 if (entry instanceof TreeEntry.Folder) folders.push(path);
                 else Files.delete(path);
@@ -118,16 +128,32 @@ final class VersionFiles implements AutoCloseable {
         }
     }
 
-    /** Visits every entry but those below a folder that something else has replaced. */
-    void walk(Visitor visitor) throws IOException, InterruptedException {
-        String replaced = null;
+    /** Examines each entry just before its visit, since the visitor may delete or copy it. */
+    void forEachIntact(Visitor visitor) throws IOException, InterruptedException {
+        Walk walk = new Walk();
         for (TreeEntry entry : index.entries()) {
-            if (replaced != null && TreePaths.isBelow(entry.path(), replaced)) continue;
-            Path path = locate(entry);
-            FileStatus status = statusOf(path);
-            Finding finding = status == null ? Finding.MISSING : examine(entry, path, status);
-            if (finding == Finding.EDITED) replaced = entry.path();
-            visitor.visit(entry, path, finding, status);
+            if (walk.visit(entry, null) != null) visitor.visit(entry, locate(entry));
+        }
+    }
+
+    /** Judges entries in index order. Skips those below a folder that something else has replaced. */
+    private final class Walk {
+        private final Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
+
+        /**
+         * Returns the status of an intact entry, and null for any other.
+         *
+         * @param known the status, if it has been read ahead
+         */
+        @Nullable
+        FileStatus visit(TreeEntry entry, @Nullable FileStatus known) throws IOException, InterruptedException {
+            List<TreeEntry> edited = changes.edited();
+            if (!edited.isEmpty()
+                    && TreePaths.isBelow(entry.path(), edited.getLast().path())) return null;
+            FileStatus status = known == null ? statusOf(locate(entry)) : known;
+            if (status != null && isIntact(entry, status)) return status;
+            (status == null ? changes.missing() : edited).add(entry);
+            return null;
         }
     }
 
@@ -140,19 +166,18 @@ final class VersionFiles implements AutoCloseable {
     }
 
     /** A mode is the machine's own business, except that a program must stay executable. */
-    private Finding examine(TreeEntry entry, Path path, FileStatus status) throws IOException, InterruptedException {
-        boolean isIntact = switch (entry) {
+    private boolean isIntact(TreeEntry entry, FileStatus status) throws IOException, InterruptedException {
+        return switch (entry) {
             case TreeEntry.Folder _ -> status.kind() == FileStatus.Kind.FOLDER;
             case TreeEntry.Link link ->
                 status.kind() == FileStatus.Kind.LINK
-                        && Files.readSymbolicLink(path).toString().equals(link.target());
+                        && Files.readSymbolicLink(locate(link)).toString().equals(link.target());
             case TreeEntry.File file ->
                 status.kind() == FileStatus.Kind.FILE
                         && (status.isExecutable() || !file.isExecutable())
                         && ((record != null && record.isRecorded(file, status.identity()))
-                                || contents.has(path, status.identity(), file.content()));
+                                || contents.has(locate(file), status.identity(), file.content()));
         };
-        return isIntact ? Finding.INTACT : Finding.EDITED;
     }
 
     @Override

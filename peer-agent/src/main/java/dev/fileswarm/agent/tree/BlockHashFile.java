@@ -13,6 +13,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /** The hashes of a body's 16 KiB blocks on disk, 32 bytes each in block order. Thread-safe, and unaffected by interrupts. */
 public final class BlockHashFile implements Closeable {
@@ -48,6 +49,23 @@ public final class BlockHashFile implements Closeable {
         byte[] hashes = new byte[Math.multiplyExact(count, Digest.BYTES)];
         file.read(firstBlock * Digest.BYTES, hashes);
         return hashes;
+    }
+
+    public Cursor cursor() {
+        return new Cursor();
+    }
+
+    /** Reads the hashes one by one from the start, through a buffer. Not thread-safe. */
+    public final class Cursor {
+        private byte[] batch = {};
+        private long position;
+
+        public Digest next() throws IOException {
+            int offset = (int) (position % BATCH_BLOCKS) * Digest.BYTES;
+            if (offset == 0) batch = read(position, BATCH_BLOCKS);
+            position++;
+            return Digest.of(Arrays.copyOfRange(batch, offset, offset + Digest.BYTES));
+        }
     }
 
     /** Copies a range of hashes from another body's file. */

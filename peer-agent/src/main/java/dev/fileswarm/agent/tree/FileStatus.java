@@ -1,12 +1,14 @@
 package dev.fileswarm.agent.tree;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -42,6 +44,15 @@ public record FileStatus(Kind kind, int mode, long device, FileIdentity identity
         FileIdentity identity = new FileIdentity(
                 number(stat, "size"), nanos(stat, "lastModifiedTime"), nanos(stat, "ctime"), number(stat, "ino"));
         return new FileStatus(kind, mode, number(stat, "dev"), identity);
+    }
+
+    /** Follows no link at the end of the path. Empty if the path is missing or cannot be examined. */
+    public static Optional<FileStatus> find(Path path) throws IOException {
+        try {
+            return Optional.of(of(path, LinkOption.NOFOLLOW_LINKS));
+        } catch (FileSystemException e) {
+            return Optional.empty();
+        }
     }
 
     /** Whether the owner may execute it, the one permission that a tree records. */

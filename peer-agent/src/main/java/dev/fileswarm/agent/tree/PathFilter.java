@@ -7,6 +7,8 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,14 +73,17 @@ public final class PathFilter {
                 : () -> new Selection(index.entries().iterator());
     }
 
+    /** The selected files, in index order. */
+    public Stream<TreeEntry.File> filesOf(TreeIndex index) {
+        return StreamSupport.stream(
+                        index.files(number -> !omittedFiles.get(number)).spliterator(), false)
+                .filter(this::selects);
+    }
+
     /** The sum of the selected files' sizes. */
     public long bytesOf(TreeIndex index) {
         if (selectsAll()) return index.totalFileBytes();
-        long bytes = 0;
-        for (TreeEntry.File file : index.files()) {
-            if (selects(file)) bytes += file.sizeBytes();
-        }
-        return bytes;
+        return filesOf(index).mapToLong(TreeEntry.File::sizeBytes).sum();
     }
 
     /** The chunks of the body that hold bytes of selected files. */
@@ -86,9 +91,7 @@ public final class PathFilter {
         ChunkLayout layout = index.body().layout();
         if (selectsAll()) return ChunkSet.all(layout.chunkCount());
         ChunkSet chunks = ChunkSet.none(layout.chunkCount());
-        for (TreeEntry.File file : index.files()) {
-            if (selects(file)) BodyRange.chunksOf(index.body(), file).forEach(chunks::add);
-        }
+        filesOf(index).flatMap(file -> BodyRange.chunksOf(index.body(), file)).forEach(chunks::add);
         return chunks;
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,14 +92,18 @@ public final class TreeIndex implements AutoCloseable {
 
     /** All files in index order, empty ones included. */
     public Iterable<TreeEntry.File> files() {
+        return files(_ -> true);
+    }
+
+    /** The files with these numbers, in index order. */
+    public Iterable<TreeEntry.File> files(IntPredicate hasNumber) {
         return () -> new Lookahead<>() {
             private final IndexReader reader = streamReader();
 
             @Override
             TreeEntry.@Nullable File read() throws IOException {
-                int filesBefore = reader.filesRead();
-                while (reader.next()) {
-                    if (reader.filesRead() > filesBefore) return reader.file();
+                for (int number = reader.filesRead(); reader.next(); number = reader.filesRead()) {
+                    if (reader.filesRead() > number && hasNumber.test(number)) return reader.file();
                 }
                 return null;
             }

@@ -30,7 +30,7 @@ public record JobTargets(
      */
     public void servePartialData(FetchRequest request, AgentListener verification) {
         PartOpener opener = request instanceof FetchRequest.Tree tree
-                ? new StagingOpener(tree, indexes, null)
+                ? new StagingOpener(tree, indexes, /* untouched= */ null, /* links= */ null)
                 : PartOpener.ofFile(request);
         unfinished.serveAgain(request, opener, verification);
     }

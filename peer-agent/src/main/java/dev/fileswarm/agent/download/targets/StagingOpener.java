@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.PartFile;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tree.TreeId;
+import dev.fileswarm.agent.tree.staging.LinkPlan;
 import dev.fileswarm.agent.tree.staging.StagedTree;
 import dev.fileswarm.agent.tree.staging.TreeSelection;
 import dev.fileswarm.agent.tree.staging.UntouchedFiles;
@@ -16,12 +17,14 @@ import org.jspecify.annotations.Nullable;
  * Opens the staging folder of a request for a tree.
  *
  * @param untouched null to continue with the files that the staging folder has recorded
+ * @param links null unless files are to be linked from another version
  */
 @NullMarked
 record StagingOpener(
         FetchRequest.Tree request,
         TreeIndexes indexes,
-        @Nullable UntouchedFiles untouched) implements PartOpener {
+        @Nullable UntouchedFiles untouched,
+        @Nullable LinkPlan links) implements PartOpener {
     @Override
     public PartFile open(HashProgress checking) throws StoreException {
         TreeSelection selection = selection();
@@ -32,7 +35,13 @@ record StagingOpener(
                 request.scopedContent(),
                 checking,
                 path -> StagedTree.open(
-                        path, request.target(), indexes.fileOf(request.tree()), selection, untouched, heartbeat));
+                        path,
+                        request.target(),
+                        indexes.fileOf(request.tree()),
+                        selection,
+                        untouched,
+                        links,
+                        heartbeat));
     }
 
     @Override

@@ -157,7 +157,8 @@ final class TreeTarget implements JobTarget {
         seeder.forgetDeleted(request.target());
         ChunkSet needed = arrival.present().chunksOf(arrival.index());
         FileProgress files = new FileProgress(arrival.index(), arrival.present());
-        PartOpener opener = new StagingOpener(request, indexes, update.untouched());
+        PartOpener opener = new StagingOpener(
+                request, indexes, update.untouched(), update.links().orElse(null));
         PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
         List<Library.Registration> served = new ArrayList<>();
         boolean isPlacing = false;

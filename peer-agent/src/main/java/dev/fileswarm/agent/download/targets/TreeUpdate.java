@@ -139,6 +139,10 @@ final class TreeUpdate implements AutoCloseable {
         return Optional.ofNullable(plan);
     }
 
+    Optional<LinkPlan> links() {
+        return Optional.ofNullable(links);
+    }
+
     UntouchedFiles untouched() {
         if (links != null) return links.untouched();
         return plan == null ? UntouchedFiles.none() : plan.untouched();

@@ -83,9 +83,7 @@ public final class IncomingFile implements AutoCloseable {
             ChunkIndex chunk = layout.chunkAt(position);
             long inChunk = position - layout.chunkOffset(chunk);
             int count = (int) Math.min(into.remaining(), layout.chunkLength(chunk) - inChunk);
-            try (SteadyFile file = SteadyFile.openForReading(fileOf(chunk))) {
-                file.read(take(into, count), inChunk);
-            }
+            SteadyFile.readOnce(fileOf(chunk), take(into, count), inChunk);
             position += count;
         }
     }

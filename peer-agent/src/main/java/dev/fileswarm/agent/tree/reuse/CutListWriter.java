@@ -104,9 +104,7 @@ public final class CutListWriter {
 
     private static void copy(Path list, Records records, DataOutput to) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(records.end() - records.start()));
-        try (SteadyFile opened = SteadyFile.openForReading(list)) {
-            opened.read(bytes, records.start());
-        }
+        SteadyFile.readOnce(list, bytes, records.start());
         to.write(bytes.array());
     }
 

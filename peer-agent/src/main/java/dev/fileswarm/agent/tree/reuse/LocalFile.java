@@ -13,8 +13,6 @@ public record LocalFile(Path path) implements BlockReader {
     @Override
     public void read(ByteBuffer into, long offset) throws IOException {
         if (!Files.isRegularFile(path)) throw new NoSuchFileException(path.toString()); // opening a pipe would block
-        try (SteadyFile opened = SteadyFile.openForReading(path)) {
-            opened.read(into, offset);
-        }
+        SteadyFile.readOnce(path, into, offset);
     }
 }

@@ -101,10 +101,9 @@ final class BodyHashing {
 
     private void reuse(PreviousScan cache, Segment earlier, Segment segment, SegmentHasher hasher) throws IOException {
         blockHashes.copyFrom(cache.blockHashes(), earlier.firstBlock(), segment.firstBlock(), segment.blockCount());
-        for (int at = 0; at < segment.files().size(); at++) {
-            byte[] root = earlier.files().get(at).content().root().toBytes();
-            fileRoots.write(segment.files().get(at).number(), root);
-        }
+        hasher.storeRoots(
+                segment,
+                earlier.files().stream().map(file -> file.content().root()).toList());
         // A large file that has become the last segment, or ceased to be, differs in the padding of its last block.
         if (earlier.paddingBytes() != segment.paddingBytes()) bytesRead.addAndGet(hasher.hashTail(segment));
         progress.add(segment.fileBytes());

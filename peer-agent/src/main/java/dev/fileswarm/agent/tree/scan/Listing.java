@@ -28,6 +28,8 @@ final class Listing implements FolderWalk.Visitor {
     /** Valid for a content of any size, even an empty one. */
     private static final Digest PLACEHOLDER = MerkleTree.emptyRoot();
 
+    private static final int READ_BY_ALL = 0444;
+
     private final Source source;
     private final ScanOptions options;
     private final IndexWriter draft;
@@ -130,7 +132,9 @@ final class Listing implements FolderWalk.Visitor {
     }
 
     private void addFile(String path, Path location, FileStatus status) throws IOException {
-        if (!Files.isReadable(location)) {
+        // Saves a system call for most files. Hashing still reports one that an ACL denies.
+        boolean isReadableByAll = (status.mode() & READ_BY_ALL) == READ_BY_ALL;
+        if (!isReadableByAll && !Files.isReadable(location)) {
             throw Files.notExists(location)
                     ? ScanException.changed(location)
                     : ScanException.unreadable(location, "permission denied");

@@ -9,9 +9,12 @@ import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.tree.BlockHashFile;
 import dev.fileswarm.agent.tree.Segment;
 import dev.fileswarm.agent.tree.TreeEntry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** Reads segments, and stores their block hashes and their files' roots. For one thread, with one file open at a time. */
 final class SegmentHasher {
@@ -35,6 +38,7 @@ final class SegmentHasher {
     /** Reads each file once and hashes it twice, since its own blocks are not aligned with the body's. */
     void hashPack(Segment pack) throws IOException {
         long nextBlock = pack.firstBlock();
+        List<Digest> roots = new ArrayList<>();
         for (TreeEntry.File file : pack.files()) {
             try (SourceFiles.OpenFile in = files.open(file)) {
                 for (long done = 0; done < file.sizeBytes(); ) {
@@ -46,9 +50,26 @@ final class SegmentHasher {
                     done += count;
                 }
             }
-            fileRoots.write(file.number(), fileHasher.finish().root().toBytes());
+            roots.add(fileHasher.finish().root());
         }
+        storeRoots(pack, roots);
         flush(nextBlock, pack.paddingBytes());
+    }
+
+    /** Stores the roots of a segment's files, with one write for each run of consecutive numbers. Empty files leave gaps. */
+    void storeRoots(Segment segment, List<Digest> roots) throws IOException {
+        ByteArrayOutputStream run = new ByteArrayOutputStream();
+        int firstNumber = segment.files().getFirst().number();
+        for (int at = 0; at < roots.size(); at++) {
+            int number = segment.files().get(at).number();
+            if (number != firstNumber + run.size() / Digest.BYTES) {
+                fileRoots.write(firstNumber, run.toByteArray());
+                run.reset();
+                firstNumber = number;
+            }
+            run.writeBytes(roots.get(at).toBytes());
+        }
+        fileRoots.write(firstNumber, run.toByteArray());
     }
 
     /** Hashes whole blocks of a large file, counted from the file's start. */

@@ -32,14 +32,21 @@ final class SourceFiles {
     }
 
     void requireUnchanged(TreeEntry.File file) throws IOException {
+        requireListed(file, currentIdentity(file));
+    }
+
+    FileIdentity currentIdentity(TreeEntry.File file) throws ScanException {
         Path location = source.locate(file.path());
-        FileIdentity now;
         try {
-            now = FileIdentity.of(location);
+            return FileIdentity.of(location);
         } catch (IOException e) {
             throw ScanException.readFailed(location, e);
         }
-        if (!listedIdentity(file).equals(Optional.of(now))) throw ScanException.changed(location);
+    }
+
+    void requireListed(TreeEntry.File file, FileIdentity identity) throws IOException {
+        if (!listedIdentity(file).equals(Optional.of(identity)))
+            throw ScanException.changed(source.locate(file.path()));
     }
 
     Holes holesOf(TreeEntry.File file) {

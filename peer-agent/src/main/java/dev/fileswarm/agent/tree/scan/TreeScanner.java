@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.tree.scan;
 
 import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.hash.ParallelMap;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.tree.BlockHashFile;
+import dev.fileswarm.agent.tree.FileIdentity;
 import dev.fileswarm.agent.tree.FileIdentityTable;
 import dev.fileswarm.agent.tree.IndexWriter;
 import dev.fileswarm.agent.tree.TreeEntry;
@@ -15,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -120,18 +123,20 @@ public final class TreeScanner {
     private void writeIndex(TreeIndex draft, SourceFiles files, BlockHashFile fileRoots, Digest bodyRoot)
             throws IOException, InterruptedException {
         try (IndexWriter index = new IndexWriter(into.index(), draft.isSingleFile())) {
-            for (TreeEntry entry : draft.entries()) {
+            BlockHashFile.Cursor roots = fileRoots.cursor();
+            ParallelMap.Mapper<TreeEntry, Optional<FileIdentity>> identityOf = entry ->
+                    entry instanceof TreeEntry.File file ? Optional.of(files.currentIdentity(file)) : Optional.empty();
+            ParallelMap.run(draft.entries(), identityOf, (entry, identity) -> {
                 if (Thread.interrupted()) throw new InterruptedException("writing " + into.index());
                 switch (entry) {
                     case TreeEntry.Folder folder -> index.addFolder(folder.path());
                     case TreeEntry.Link link -> index.addLink(link.path(), link.target());
                     case TreeEntry.File file -> {
-                        files.requireUnchanged(file);
-                        Digest root = Digest.of(fileRoots.read(file.number(), 1));
-                        index.addFile(file.path(), file.isExecutable(), file.sizeBytes(), root);
+                        files.requireListed(file, identity.orElseThrow());
+                        index.addFile(file.path(), file.isExecutable(), file.sizeBytes(), roots.next());
                     }
                 }
-            }
+            });
             index.finish(bodyRoot);
             index.sync();
         }

@@ -128,9 +128,7 @@ final class OpenCopy implements Closeable {
         try {
             Path path = locate(file);
             if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) return false; // opening a pipe would block
-            try (SteadyFile opened = SteadyFile.openForReading(path)) {
-                opened.read(into, offset);
-            }
+            SteadyFile.readOnce(path, into, offset);
             return check(file, path).verdict() == FileCheck.Verdict.UNCHANGED;
         } catch (EOFException | FileSystemException e) {
             return false;

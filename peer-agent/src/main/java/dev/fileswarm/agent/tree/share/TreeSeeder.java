@@ -153,10 +153,7 @@ public final class TreeSeeder {
         BodyRange.split(arrival.index(), offset, into, new BodyRange.Visitor() {
             @Override
             public void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                try (SteadyFile opened =
-                        SteadyFile.openForReading(BodyRange.locate(arrival.index(), arrival.target(), file))) {
-                    opened.read(part, fileOffset);
-                }
+                SteadyFile.readOnce(BodyRange.locate(arrival.index(), arrival.target(), file), part, fileOffset);
             }
 
             @Override

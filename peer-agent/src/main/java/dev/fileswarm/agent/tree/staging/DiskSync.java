@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /** Makes the files of a tree durable: with one {@code syncfs} where that proves it, and otherwise with parallel {@code fsync}s. */
@@ -30,10 +31,35 @@ public final class DiskSync {
 
     private static final Pattern KERNEL_BEFORE_5_8 = Pattern.compile("([0-4]\\.|5\\.[0-7](?![0-9])).*");
 
-    private DiskSync() {}
+    /** Below this, the last checks of a tree take less time than a second sync. */
+    private static final int MIN_ENTRIES_FOR_EARLY_START = 2_000;
+
+    static final DiskSync NOT_STARTED = new DiskSync(CompletableFuture.completedFuture(true));
+
+    /** Whether the early {@code syncfs} has met no error. A later one would not report that error again. */
+    private final CompletableFuture<Boolean> isClean;
+
+    private DiskSync(CompletableFuture<Boolean> isClean) {
+        this.isClean = isClean;
+    }
+
+    /** Lets the disk write a large tree in the background, so that {@link #finish} has little left to wait for. */
+    static DiskSync start(Path root, TreeIndex index) {
+        if (!Libc.IS_LINUX || index.entryCount() < MIN_ENTRIES_FOR_EARLY_START) return NOT_STARTED;
+        return new DiskSync(CompletableFuture.supplyAsync(
+                () -> Native.syncfs(root), Thread.ofPlatform().name("syncfs").daemon()::start));
+    }
 
     public static void sync(Path root, TreeIndex index, PathFilter filter) throws IOException {
-        if (Libc.IS_LINUX && index.entryCount() > FEW_ENTRIES && Native.syncfs(root) && provesDurability(root)) return;
+        NOT_STARTED.finish(root, index, filter);
+    }
+
+    void finish(Path root, TreeIndex index, PathFilter filter) throws IOException {
+        if (Libc.IS_LINUX
+                && index.entryCount() > FEW_ENTRIES
+                && isClean.join()
+                && Native.syncfs(root)
+                && provesDurability(root)) return;
         // These are cheap after a syncfs that proves nothing. A failed one may be about another program's file.
         Iterator<TreeEntry> entries = filter.entriesOf(index).iterator();
         try {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tree.staging;
 
+import dev.fileswarm.agent.hash.ParallelMap;
 import dev.fileswarm.agent.hash.StreamHasher;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.store.StoreException;
@@ -25,27 +26,29 @@ final class KeptData {
         this.isUnchanged = isUnchanged;
     }
 
-    /** Takes the time at which the staging folder was opened, by the clock of its file system. */
-    static KeptData inTarget(long openedNanos) {
+    /** For a staging folder whose kept files are in place: in the target, or linked by an earlier run. */
+    static KeptData of(TreeIndex index, UntouchedFiles untouched, StagingFolder staging) throws IOException {
+        if (untouched.base() != null) return linked(index, untouched.kept(), staging.content());
+        long openedNanos = FileIdentity.of(staging.untouched()).changedNanos(); // by the clock of the file system
         return new KeptData((_, identity) -> identity.changedNanos() <= openedNanos);
     }
 
-    /** Goes by the mtimes that the links have now, since their ctimes change whenever another version is removed. */
-    static KeptData linked(TreeIndex index, BitSet kept, Path content) throws IOException {
+    private static KeptData linked(TreeIndex index, BitSet kept, Path content) throws IOException {
         long[] modifiedNanos = new long[index.fileCount()];
-        for (TreeEntry.File file : index.files()) {
-            if (kept.get(file.number()))
-                modifiedNanos[file.number()] = FileIdentity.of(
-                                BodyRange.locate(index, content, file), LinkOption.NOFOLLOW_LINKS)
-                        .modifiedNanos();
-        }
+        ParallelMap.run(
+                index.files(kept::get),
+                file -> FileIdentity.of(BodyRange.locate(index, content, file), LinkOption.NOFOLLOW_LINKS),
+                (file, identity) -> modifiedNanos[file.number()] = identity.modifiedNanos());
+        return linked(modifiedNanos);
+    }
+
+    /** Goes by mtimes, by file number, since the ctimes of links change whenever another version is removed. */
+    static KeptData linked(long[] modifiedNanos) {
         return new KeptData((file, identity) -> identity.modifiedNanos() == modifiedNanos[file.number()]);
     }
 
     void read(Path path, TreeEntry.File file, long offset, ByteBuffer into) throws IOException {
-        try (SteadyFile opened = SteadyFile.openForReading(path)) {
-            opened.read(into, offset);
-        }
+        SteadyFile.readOnce(path, into, offset);
         requireUnchanged(path, file);
     }
 

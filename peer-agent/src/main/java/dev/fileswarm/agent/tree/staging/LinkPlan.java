@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tree.staging;
 
+import dev.fileswarm.agent.hash.ParallelMap;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.EntryPair;
 import dev.fileswarm.agent.tree.FileIdentity;
@@ -19,7 +20,11 @@ public final class LinkPlan {
     private final Path base;
     private final KeptFiles kept;
 
-    private LinkPlan(Path base, KeptFiles kept) {
+    /** By file number: the mtime with which a kept file was found unchanged. */
+    private final long[] modifiedNanos;
+
+    private LinkPlan(Path base, KeptFiles kept, int fileCount) {
+        this.modifiedNanos = new long[fileCount];
         this.base = base;
         this.kept = kept;
     }
@@ -30,27 +35,28 @@ public final class LinkPlan {
      * @param base the root of the other copy, which is of the same kind: a folder or a single file
      */
     public static LinkPlan make(TreeIndex index, Path base, FormerVersion former) throws IOException {
-        KeptFiles kept = new KeptFiles(index, base, former);
-        for (EntryPair pair : EntryPair.of(former.index().entries(), index.entries())) {
-            if (pair.former() instanceof TreeEntry.File before
-                    && pair.next() instanceof TreeEntry.File after
-                    && pair.isUnchanged()
-                    && isAsRecorded(BodyRange.locate(index, base, before), before, former)) {
-                kept.add(after, before);
-            }
-        }
-        return new LinkPlan(base, kept);
+        LinkPlan plan = new LinkPlan(base, new KeptFiles(index, base, former), index.fileCount());
+        ParallelMap.<EntryPair, Optional<FileStatus>, IOException>run(
+                EntryPair.of(former.index().entries(), index.entries()),
+                pair -> pair.isUnchanged()
+                        ? FileStatus.find(BodyRange.locate(index, base, pair.any()))
+                        : Optional.empty(),
+                (pair, status) -> {
+                    if (status.isPresent()) plan.keepIfRecorded(pair, status.get(), former);
+                });
+        return plan;
     }
 
-    private static boolean isAsRecorded(Path path, TreeEntry.File file, FormerVersion former) throws IOException {
-        Optional<FileIdentity> recorded = former.identities().get(file.number());
-        try {
-            FileStatus status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
-            return status.isExecutable() == file.isExecutable()
-                    && recorded.filter(identity -> identity.matches(status.identity()))
-                            .isPresent();
-        } catch (FileSystemException e) {
-            return false;
+    private void keepIfRecorded(EntryPair pair, FileStatus status, FormerVersion former) throws IOException {
+        if (pair.former() instanceof TreeEntry.File before
+                && pair.next() instanceof TreeEntry.File after
+                && status.isExecutable() == before.isExecutable()
+                && former.identities()
+                        .get(before.number())
+                        .filter(recorded -> recorded.matches(status.identity()))
+                        .isPresent()) {
+            kept.add(after, before);
+            modifiedNanos[after.number()] = status.identity().modifiedNanos();
         }
     }
 
@@ -62,19 +68,32 @@ public final class LinkPlan {
         return new UntouchedFiles(kept.numbers(), new BitSet(), base);
     }
 
-    /** Links the kept files into a staged tree whose folders exist. Copies them where the file system refuses a link. */
-    static void apply(TreeIndex index, BitSet kept, Path base, StagingFolder staging) throws IOException {
-        for (TreeEntry.File file : index.files()) {
-            if (!kept.get(file.number())) continue;
-            Path source = BodyRange.locate(index, base, file);
-            Path staged = BodyRange.locate(index, staging.content(), file);
-            if (staging.isResumed()) Files.deleteIfExists(staged);
-            try {
-                Files.createLink(staged, source);
-            } catch (FileSystemException | UnsupportedOperationException e) {
-                Files.copy(source, staged, LinkOption.NOFOLLOW_LINKS);
-                StagedFiles.sync(staged);
-            }
+    /** Links the kept files into a staged tree whose folders exist. The result notices a change since the plan was made. */
+    KeptData apply(TreeIndex index, StagingFolder staging) throws IOException {
+        Path content = staging.content();
+        long[] stagedNanos = new long[modifiedNanos.length];
+        ParallelMap.run(
+                index.files(kept.numbers()::get),
+                file -> {
+                    Path staged = BodyRange.locate(index, content, file);
+                    if (staging.isResumed()) Files.deleteIfExists(staged);
+                    return linkOrCopy(BodyRange.locate(index, base, file), staged, modifiedNanos[file.number()]);
+                },
+                (file, nanos) -> stagedNanos[file.number()] = nanos);
+        return KeptData.linked(stagedNanos);
+    }
+
+    /** Copies where the file system refuses a link. Returns the mtime that the staged file must have. */
+    private static long linkOrCopy(Path source, Path staged, long sourceNanos) throws IOException {
+        try {
+            Files.createLink(staged, source);
+            return sourceNanos;
+        } catch (FileSystemException | UnsupportedOperationException e) {
+            Files.copy(source, staged, LinkOption.NOFOLLOW_LINKS);
+            if (FileIdentity.of(source, LinkOption.NOFOLLOW_LINKS).modifiedNanos() != sourceNanos)
+                throw KeptData.changed(source);
+            StagedFiles.sync(staged);
+            return FileIdentity.of(staged, LinkOption.NOFOLLOW_LINKS).modifiedNanos();
         }
     }
 }

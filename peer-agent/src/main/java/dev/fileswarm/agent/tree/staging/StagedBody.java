@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.tree.staging;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.hash.ParallelMap;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.tree.BodyRange;
-import dev.fileswarm.agent.tree.FileIdentity;
 import dev.fileswarm.agent.tree.FileIdentityTable;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
@@ -54,8 +54,13 @@ final class StagedBody {
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private volatile boolean isAtTarget;
 
-    StagedBody(StagingFolder staging, Path target, TreeIndex index, PathFilter selected, UntouchedFiles untouched)
-            throws IOException {
+    StagedBody(
+            StagingFolder staging,
+            Path target,
+            TreeIndex index,
+            PathFilter selected,
+            UntouchedFiles untouched,
+            KeptData keptData) {
         this.content = staging.content();
         this.target = target;
         this.index = index;
@@ -63,9 +68,7 @@ final class StagedBody {
         this.areKeptLinked = untouched.base() != null;
         this.written = untouched.written(selected);
         this.spill = new Spill(staging.spill());
-        this.keptData = areKeptLinked
-                ? KeptData.linked(index, kept, content)
-                : KeptData.inTarget(FileIdentity.of(staging.untouched()).changedNanos());
+        this.keptData = keptData;
         if (staging.isResumed()) created.set(0, index.fileCount());
     }
 
@@ -100,9 +103,7 @@ final class StagedBody {
         access(into, offset, new Access() {
             @Override
             public void staged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                try (SteadyFile opened = SteadyFile.openForReading(path)) {
-                    opened.read(part, fileOffset);
-                }
+                SteadyFile.readOnce(path, part, fileOffset);
             }
 
             @Override
@@ -131,10 +132,10 @@ final class StagedBody {
 
     /** Records the identities of the linked files, and fails if one has changed since it was linked. */
     void recordLinkedFiles(FileIdentityTable identities) throws IOException {
-        for (TreeEntry.File file : index.files()) {
-            if (kept.get(file.number()))
-                identities.put(file.number(), keptData.requireUnchanged(BodyRange.locate(index, content, file), file));
-        }
+        ParallelMap.run(
+                index.files(kept::get),
+                file -> keptData.requireUnchanged(BodyRange.locate(index, content, file), file),
+                (file, identity) -> identities.put(file.number(), identity));
     }
 
     /** Runs the move of the staged files, after which they are read from the target. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tree.staging;
 
 import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.hash.ParallelMap;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.Manifest;
@@ -52,11 +53,17 @@ public final class StagedTree implements PartData {
     // Set by complete() for finish().
     private volatile @Nullable UpdatePlan plan;
     private volatile @Nullable Umask umask;
+    private volatile DiskSync earlySync = DiskSync.NOT_STARTED;
 
     private final String mark = UUID.randomUUID().toString();
 
     private StagedTree(
-            StagingFolder staging, Path target, TreeSelection selection, UntouchedFiles untouched, TreeIndex index)
+            StagingFolder staging,
+            Path target,
+            TreeSelection selection,
+            UntouchedFiles untouched,
+            KeptData keptData,
+            TreeIndex index)
             throws IOException {
         this.staging = staging;
         this.stagingStatus = FileStatus.of(staging.path(), LinkOption.NOFOLLOW_LINKS);
@@ -66,7 +73,7 @@ public final class StagedTree implements PartData {
         this.needed = untouched.needed(selection.filter());
         this.written = untouched.written(selection.filter());
         this.index = index;
-        this.body = new StagedBody(staging, target, index, selection.filter(), untouched);
+        this.body = new StagedBody(staging, target, index, selection.filter(), untouched, keptData);
         this.blockHashes = BlockHashFile.open(staging.blockHashes());
     }
 
@@ -74,6 +81,7 @@ public final class StagedTree implements PartData {
      * Opens or creates a staging folder, and fails if its file system cannot hold the selection.
      *
      * @param planned null to go on with what the staging folder has recorded
+     * @param links null unless the planned files are to be linked from another version
      * @param heartbeat called before and during the work on what an earlier run left; may throw to cancel
      */
     public static StagedTree open(
@@ -82,6 +90,7 @@ public final class StagedTree implements PartData {
             Path indexFile,
             TreeSelection selection,
             @Nullable UntouchedFiles planned,
+            @Nullable LinkPlan links,
             Runnable heartbeat)
             throws IOException {
         StagingFolder staging = StagingFolder.open(path);
@@ -92,10 +101,10 @@ public final class StagedTree implements PartData {
             PathFilter written = untouched.written(selection.filter());
             Preflight.check(index, written, staging);
             staging.prepare(index, selection, written, heartbeat);
-            Path base = untouched.base();
-            if (planned != null && base != null) LinkPlan.apply(index, untouched.kept(), base, staging);
+            KeptData linked = links == null ? null : links.apply(index, staging);
             untouched.save(staging.untouched());
-            return new StagedTree(staging, target, selection, untouched, index);
+            KeptData keptData = linked == null ? KeptData.of(index, untouched, staging) : linked;
+            return new StagedTree(staging, target, selection, untouched, keptData, index);
         } catch (IOException | RuntimeException e) {
             index.close();
             throw e;
@@ -165,6 +174,7 @@ public final class StagedTree implements PartData {
             throws IOException, InterruptedException {
         plan = update;
         umask = mask;
+        earlySync = DiskSync.start(staging.content(), index);
         ChunkSet chunks = needed.chunksOf(index);
         if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
         try {
@@ -175,29 +185,35 @@ public final class StagedTree implements PartData {
         }
         if (mask != null && !index.isSingleFile()) mask.applyToFolder(staging.content());
         try (FileIdentityTable identities = FileIdentityTable.open(staging.identities())) {
-            for (TreeEntry entry : written.entriesOf(index)) {
-                Path staged = BodyRange.locate(index, staging.content(), entry);
-                switch (entry) {
-                    case TreeEntry.Folder _ -> {
-                        if (mask != null) mask.applyToFolder(staged);
-                    }
-                    case TreeEntry.File file -> identities.put(file.number(), completeFile(staged, file, mask));
-                    case TreeEntry.Link link -> {
-                        Files.deleteIfExists(staged); // from a run that ended just before the rename
-                        SymbolicLinks.create(staged, link.target());
-                    }
-                }
-            }
+            ParallelMap.run(written.entriesOf(index), entry -> completeEntry(entry, mask), (entry, identity) -> {
+                if (entry instanceof TreeEntry.File file) identities.put(file.number(), identity.orElseThrow());
+            });
             if (untouched.base() != null) body.recordLinkedFiles(identities);
         }
     }
 
+    /** Returns the identity if the entry is a file. */
+    private Optional<FileIdentity> completeEntry(TreeEntry entry, @Nullable Umask mask) throws IOException {
+        Path staged = BodyRange.locate(index, staging.content(), entry);
+        if (entry instanceof TreeEntry.File file) return Optional.of(completeFile(staged, file, mask));
+        if (entry instanceof TreeEntry.Link link) {
+            Files.deleteIfExists(staged); // from a run that ended just before the rename
+            SymbolicLinks.create(staged, link.target());
+        } else if (mask != null) {
+            mask.applyToFolder(staged);
+        }
+        return Optional.empty();
+    }
+
     private FileIdentity completeFile(Path staged, TreeEntry.File file, @Nullable Umask mask) throws IOException {
         if (file.sizeBytes() == 0) StagedFiles.resize(staged, file);
-        if (mask != null) mask.applyToFile(staged, file.isExecutable());
-        FileIdentity identity = FileIdentity.of(staged, LinkOption.NOFOLLOW_LINKS);
-        if (identity.sizeBytes() != file.sizeBytes()) throw changed();
-        return identity;
+        FileStatus status = FileStatus.of(staged, LinkOption.NOFOLLOW_LINKS);
+        if (mask != null && !mask.isAppliedTo(status.mode(), file.isExecutable())) {
+            mask.applyToFile(staged, file.isExecutable());
+            status = FileStatus.of(staged, LinkOption.NOFOLLOW_LINKS);
+        }
+        if (status.identity().sizeBytes() != file.sizeBytes()) throw changed();
+        return status.identity();
     }
 
     private StoreException changed() {
@@ -212,7 +228,7 @@ public final class StagedTree implements PartData {
     /** Call {@link #complete} first. */
     @Override
     public void finish(Path finalPath, boolean replace) throws IOException {
-        DiskSync.sync(staging.content(), index, written);
+        earlySync.finish(staging.content(), index, written);
         UpdatePlan update = plan;
         body.moveToTarget(() -> {
             if (update == null) TreePlacement.create(index, staging, target, replace);
