@@ -15,8 +15,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +67,30 @@ final class ChangedFiles {
                 starts.build().toArray(),
                 ends.build().toArray(),
                 fingerprints.build().toArray());
+    }
+
+    /** Searches the candidates that are unchanged files of a tree, by that tree's cut list. Returns them, since they need not be read. */
+    Set<Path> searchListed(HeldTree tree, Set<Path> candidates) {
+        Path list = tree.cutList().orElse(null);
+        if (list == null) return Set.of();
+        Map<Integer, LocalFile> listed = new HashMap<>();
+        for (TreeEntry.File file : tree.index().files()) {
+            if (file.isLarge())
+                tree.findUnchanged(file)
+                        .filter(candidates::contains)
+                        .ifPresent(path -> listed.put(file.number(), new LocalFile(path)));
+        }
+        if (listed.isEmpty()) return Set.of();
+        try {
+            CutList.read(list, tree.index(), (file, offset, _, fingerprint, _) -> {
+                LocalFile source = listed.get(file.number());
+                if (source != null) locations.offer(fingerprint, source, offset);
+            });
+        } catch (IOException e) {
+            log.info("The cut list {} is not used: {}", list, e.toString());
+            return Set.of();
+        }
+        return listed.values().stream().map(LocalFile::path).collect(Collectors.toSet());
     }
 
     /** Cuts the files on every core, and records where the pieces are. A file that cannot be read is skipped. */

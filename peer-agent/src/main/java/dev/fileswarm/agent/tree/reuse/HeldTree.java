@@ -12,6 +12,9 @@ public interface HeldTree extends AutoCloseable {
     /** The real path of a file, if it is unchanged since the copy was recorded. */
     Optional<Path> findUnchanged(TreeEntry.File file);
 
+    /** The file of the cut list, if the copy has one. */
+    Optional<Path> cutList();
+
     @Override
     void close();
 }

@@ -23,7 +23,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +40,8 @@ public final class ReuseSearch {
     /** Files that may share pieces with a changed file. */
     private final Set<Path> candidates = new LinkedHashSet<>();
 
+    private final List<HeldTree> heldTrees = new ArrayList<>();
+
     /**
      * Starts a search.
      *
@@ -57,12 +58,12 @@ public final class ReuseSearch {
     }
 
     private Stream<TreeEntry.File> missingFiles() {
-        return StreamSupport.stream(index.files().spliterator(), false)
-                .filter(file -> file.sizeBytes() > 0 && missing.selects(file));
+        return missing.filesOf(index).filter(file -> file.sizeBytes() > 0);
     }
 
     /** Finds equal files in a held tree, which must stay open as long as the map is used. */
     public void findEqualFilesIn(HeldTree tree) {
+        heldTrees.add(tree);
         if (equalFiles.isComplete()) return;
         for (TreeEntry.File file : tree.index().files()) {
             long key = Locations.keyOf(file.content());
@@ -153,6 +154,9 @@ public final class ReuseSearch {
         BitSet changed = new BitSet();
         changedFiles().forEach(file -> changed.set(file.number()));
         ChangedFiles changedFiles = ChangedFiles.read(cutList, index, changed::get);
+        for (HeldTree tree : heldTrees) {
+            if (!candidates.isEmpty()) candidates.removeAll(changedFiles.searchListed(tree, candidates));
+        }
         changedFiles.searchIn(candidates, progress);
         return new ReuseMap(index, kept, equalFiles, changedFiles);
     }

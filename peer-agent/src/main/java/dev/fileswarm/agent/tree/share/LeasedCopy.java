@@ -55,6 +55,11 @@ public final class LeasedCopy implements HeldTree {
     }
 
     @Override
+    public Optional<Path> cutList() {
+        return tree.metadata().stream().skip(1).findFirst().map(MetadataSource::file);
+    }
+
+    @Override
     public TreeIndex index() {
         return lease.copy().index();
     }

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.hash.Holes;
 import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TestTree;
+import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreeMetadata;
+import dev.fileswarm.agent.tree.staging.KeptFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -88,6 +92,49 @@ class CutListTest {
         assertThat(CutListWriter.write(root, tree.writeMetadata(folder.resolve("second")), first, HashProgress.NONE))
                 .isPresent()
                 .isEqualTo(fresh);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_former_file_is_read_only_if_its_own_list_is_unusable(boolean isUsable) throws Exception {
+        byte[] bytes = randomBytes(6, 2 * MIB);
+        TreeMetadata former = writeVersion("v1", bytes);
+        TreeMetadata next = writeVersion("v2", Arrays.copyOfRange(bytes, 1_001, bytes.length));
+        if (!isUsable) Files.write(former.cuts(), CutList.HEADER);
+        AtomicLong readBytes = new AtomicLong();
+
+        try (TreeIndex formerIndex = TreeIndex.open(former.index());
+                TreeIndex index = TreeIndex.open(next.index())) {
+            HeldTree held = new Copy(formerIndex, folder.resolve("v1"), Optional.of(former.cuts()));
+            ReuseSearch search = new ReuseSearch(
+                    index, PathFilter.ALL, KeptFiles.none(index, folder), (done, _) -> readBytes.set(done));
+            search.findEqualFilesIn(held);
+            search.addChangedFilesOf(held);
+
+            assertThat(search.finish(next.cuts())
+                            .changedFiles()
+                            .shiftsOf(index.files().iterator().next(), folder.resolve("v1/a"))
+                            .values())
+                    .containsExactly(1_001L);
+            assertThat(readBytes).hasValue(isUsable ? 0 : bytes.length);
+        }
+    }
+
+    private TreeMetadata writeVersion(String name, byte[] bytes) throws Exception {
+        TestTree tree = new TestTree().file("a", bytes);
+        TreeMetadata metadata = tree.writeMetadata(folder.resolve(name + "-metadata"));
+        CutListWriter.write(tree.writeFolder(folder.resolve(name)), metadata, null, HashProgress.NONE);
+        return metadata;
+    }
+
+    private record Copy(TreeIndex index, Path root, Optional<Path> cutList) implements HeldTree {
+        @Override
+        public Optional<Path> findUnchanged(TreeEntry.File file) {
+            return Optional.of(root.resolve(file.path()));
+        }
+
+        @Override
+        public void close() {}
     }
 
     @ParameterizedTest
