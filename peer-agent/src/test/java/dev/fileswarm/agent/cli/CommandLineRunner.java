@@ -111,7 +111,7 @@ public final class CommandLineRunner {
         return surroundings(new ByteArrayOutputStream(), new ByteArrayOutputStream());
     }
 
-    private Surroundings surroundings(ByteArrayOutputStream out, ByteArrayOutputStream err) {
+    public Surroundings surroundings(ByteArrayOutputStream out, ByteArrayOutputStream err) {
         PrintStream errors = new PrintStream(err, true, StandardCharsets.UTF_8);
         ByteArrayInputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
         return new Surroundings(

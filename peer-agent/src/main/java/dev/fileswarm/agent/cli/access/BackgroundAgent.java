@@ -132,7 +132,7 @@ public final class BackgroundAgent {
     }
 
     /** The systemd unit that owns this home's agent, which no command may then start by itself. */
-    private static Optional<String> service(Invocation invocation) {
+    public static Optional<String> service(Invocation invocation) {
         return Optional.ofNullable(invocation.surroundings().environment().get("FILESWARM_SERVICE"))
                 .filter(unit -> !unit.isEmpty());
     }

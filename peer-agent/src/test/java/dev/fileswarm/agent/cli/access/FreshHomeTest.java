@@ -55,6 +55,9 @@ class FreshHomeTest {
 
             assertThat(fileswarm.run("page", "--no-browser").err())
                     .contains("sudo systemctl start fileswarm-agent.service");
+            assertThat(fileswarm.run("doctor").out())
+                    .contains("the system service is not running")
+                    .doesNotContain("all is well");
             assertThat(fileswarm.agents()).isEmpty();
         }
     }

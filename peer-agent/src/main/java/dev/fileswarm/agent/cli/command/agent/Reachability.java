@@ -83,6 +83,13 @@ final class Reachability {
                     "the agent is set to listen on " + bind.getHostAddress() + " only",
                     "remove " + invocation.config().locate("bind"));
         }
+        Optional<String> service = BackgroundAgent.service(invocation);
+        if (service.isPresent()) {
+            return wrong(
+                    "the system service is not running",
+                    "this machine gets no updates, and serves nothing",
+                    "sudo systemctl start " + service.get());
+        }
         if (tracker != null && hasOffers()) {
             return wrong(
                     "the agent is not running",

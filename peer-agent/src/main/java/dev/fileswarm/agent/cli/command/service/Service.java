@@ -47,7 +47,13 @@ final class Service {
         }
         systemctl.reload();
         systemctl.enable();
-        if (systemctl.isBooted() && (isOutdated || !systemctl.isActive())) restart();
+        if (!systemctl.isBooted()) {
+            owner.output()
+                    .warn(
+                            "systemd is not running, so the agent was not started; it starts when this machine boots with systemd");
+        } else if (isOutdated || !systemctl.isActive()) {
+            restart();
+        }
     }
 
     /** Starts the service anew, and waits until its agent accepts commands. */

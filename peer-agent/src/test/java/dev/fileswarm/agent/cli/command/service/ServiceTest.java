@@ -9,7 +9,9 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -114,6 +116,19 @@ class ServiceTest {
             assertThat(folder.resolve("enabled")).doesNotExist();
             assertThat(invocation.home().keyFile()).exists();
         }
+    }
+
+    @Test
+    void without_a_running_systemd_it_warns_that_no_agent_runs() throws Exception {
+        giveName();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+        new Service(
+                        systemUnit(),
+                        new Invocation(fileswarm.surroundings(new ByteArrayOutputStream(), err), new GlobalOptions()))
+                .install();
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("the agent was not started");
     }
 
     @Test
