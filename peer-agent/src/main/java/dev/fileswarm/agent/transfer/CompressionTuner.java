@@ -30,6 +30,9 @@ final class CompressionTuner {
     /** 30 MB/s for all links together. On a slower line, raw blocks win only while the code is cold or the machine is busy. */
     private static final double SLOW_LINE_BYTES_PER_NANO = 0.03;
 
+    /** A socket takes about this much at once, however slow its line is. */
+    private static final long BUFFERED_BYTES = 1 << 20;
+
     /** What all links together have spent so far: time on compressing, and bytes on the wire. */
     record Totals(long busyNanos, long wireBytes) {}
 
@@ -73,7 +76,8 @@ final class CompressionTuner {
             compresses = true;
             isTrial = false;
             bytesSinceTrial = 0;
-            nextTrialWireBytes = 0;
+            if (rawBytesPerNano > 0) nextTrialWireBytes = 0; // a pause does not make a slow line fast
+
             nextTrialNanos = nowNanos;
             isFirstWindow = true;
             startWindow(totals, nowNanos);
@@ -90,7 +94,8 @@ final class CompressionTuner {
 
     /** In bytes per nanosecond; 0 for raw blocks on a slow line, so that they lose every comparison. */
     private double goodput(Totals totals, long elapsedNanos) {
-        boolean isSlowLine = totals.wireBytes() - windowStart.wireBytes() < SLOW_LINE_BYTES_PER_NANO * elapsedNanos;
+        boolean isSlowLine =
+                totals.wireBytes() - windowStart.wireBytes() - BUFFERED_BYTES < SLOW_LINE_BYTES_PER_NANO * elapsedNanos;
         return isSlowLine && !compresses ? 0 : (double) windowBytes / elapsedNanos;
     }
 

@@ -54,11 +54,14 @@ class CompressionTunerTest {
     }
 
     @Test
-    void trials_add_little_to_small_deltas() {
+    void trials_add_little_to_small_deltas_even_with_pauses() {
         shrinkFactor = 40;
         compressBytesPerSecond = 20e6;
 
-        compressedShare(12e6);
+        for (int burst = 0; burst < 10; burst++) {
+            compressedShare(12e6, 3);
+            nowNanos += CompressionTuner.WINDOW_NANOS;
+        }
 
         assertThat(wireBytes / (30 * compressBytesPerSecond)).isBetween(0.025, 0.027);
     }
