@@ -33,12 +33,16 @@ final class CompressionTuner {
     /** A socket takes about this much at once, however slow its line is. */
     private static final long BUFFERED_BYTES = 1 << 20;
 
+    /** With more pauses than this and no whole window, frames are so rare that compressing them costs nothing. */
+    private static final int MAX_RAW_PAUSES = 8;
+
     /** What all links together have spent so far: time on compressing, and bytes on the wire. */
     record Totals(long busyNanos, long wireBytes) {}
 
     private boolean compresses = true;
     private boolean isTrial;
     private boolean isFirstWindow;
+    private long pausesInRow;
     private long bytesSinceTrial;
 
     /** Small deltas put little on the wire, so a trial that they have won is repeated only when the total has reached this. */
@@ -72,15 +76,8 @@ final class CompressionTuner {
         lastSentNanos = nowNanos;
         long elapsedNanos = nowNanos - windowStartNanos;
         if (wasIdle) {
-            // Frames this rare cost nothing to compress, and a window with a pause in it measures nothing.
-            compresses = true;
-            isTrial = false;
-            bytesSinceTrial = 0;
-            if (rawBytesPerNano > 0) nextTrialWireBytes = 0; // a pause does not make a slow line fast
-
-            nextTrialNanos = nowNanos;
-            isFirstWindow = true;
-            startWindow(totals, nowNanos);
+            resume(nowNanos);
+            startWindow(totals, nowNanos); // a window with a pause in it measures nothing
         } else if (elapsedNanos >= WINDOW_NANOS
                 || isHopelessTrial(totals, elapsedNanos)
                 || isFirstTrialDue(elapsedNanos)) {
@@ -90,6 +87,18 @@ final class CompressionTuner {
         }
         windowBytes += rawBytes;
         bytesSinceTrial += rawBytes;
+    }
+
+    /** After a pause, a link on which raw blocks have won goes on with them. */
+    private void resume(long nowNanos) {
+        boolean hasRawWon = rawBytesPerNano > 0 && !isCompressionFaster();
+        pausesInRow++;
+        compresses = !hasRawWon || pausesInRow > MAX_RAW_PAUSES;
+        isTrial = false;
+        isFirstWindow = true;
+        bytesSinceTrial = 0;
+        nextTrialNanos = compresses ? nowNanos : nowNanos + TRIAL_INTERVAL_NANOS;
+        if (rawBytesPerNano > 0) nextTrialWireBytes = 0; // a pause does not make a slow line fast
     }
 
     /** In bytes per nanosecond; 0 for raw blocks on a slow line, so that they lose every comparison. */
@@ -118,7 +127,9 @@ final class CompressionTuner {
     }
 
     private void endWindow(double bytesPerNano, double load, long wireBytes, long nowNanos) {
-        if (isTrial) nextTrialWireBytes = wireBytes + MIN_BYTES_PER_TRIAL;
+        boolean wasTrial = isTrial;
+        pausesInRow = 0;
+        if (wasTrial) nextTrialWireBytes = wireBytes + MIN_BYTES_PER_TRIAL;
         isFirstWindow = false;
         isTrial = false;
         if (compresses) compressedBytesPerNano = bytesPerNano;
@@ -133,7 +144,16 @@ final class CompressionTuner {
             nextTrialNanos = nowNanos + TRIAL_INTERVAL_NANOS;
             compresses = !compresses;
         } else {
-            compresses = compressedBytesPerNano > MIN_GAIN * rawBytesPerNano;
+            // One slow window may be an accident, so raw blocks soon get another trial.
+            if (!compresses && !wasTrial && isCompressionFaster()) {
+                nextTrialNanos = nowNanos;
+                bytesSinceTrial = 0;
+            }
+            compresses = isCompressionFaster();
         }
+    }
+
+    private boolean isCompressionFaster() {
+        return compressedBytesPerNano > MIN_GAIN * rawBytesPerNano;
     }
 }

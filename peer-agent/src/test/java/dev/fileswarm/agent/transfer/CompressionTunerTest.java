@@ -81,10 +81,17 @@ class CompressionTunerTest {
     }
 
     @Test
-    void each_short_transfer_on_a_fast_link_soon_goes_raw() {
-        for (int transfer = 0; transfer < 3; transfer++) {
-            assertThat(compressedShare(3000e6, 1)).isLessThan(0.07);
-            nowNanos += CompressionTuner.WINDOW_NANOS;
-        }
+    void a_fast_link_soon_goes_raw_and_starts_its_next_transfer_so() {
+        assertThat(compressedShare(3000e6, 1)).isLessThan(0.07);
+        nowNanos += 60_000_000_000L;
+
+        assertThat(compressedShare(3000e6, 5)).isZero();
+    }
+
+    @Test
+    void a_fast_link_that_becomes_very_slow_compresses_again() {
+        compressedShare(3000e6, 1);
+
+        assertThat(compressedShare(0.5e6)).isGreaterThan(0.8);
     }
 }
