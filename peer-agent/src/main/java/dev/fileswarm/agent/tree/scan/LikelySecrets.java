@@ -88,11 +88,14 @@ public final class LikelySecrets {
     private static boolean holdsPrivateKey(Path file) throws ScanException {
         try (InputStream in = Files.newInputStream(file)) {
             String text = new String(in.readNBytes(PROBE_BYTES), StandardCharsets.ISO_8859_1);
-            // The substring search is many times faster than the pattern.
-            return (text.contains("KEY") || text.contains("PuTTY"))
-                    && PRIVATE_KEY.matcher(text).find();
+            return mentionsKey(text) && PRIVATE_KEY.matcher(text).find();
         } catch (IOException e) {
             throw ScanException.readFailed(file, e);
         }
+    }
+
+    /** Many times faster than the pattern. {@code transfer.args} names this method, so that it is compiled early. */
+    private static boolean mentionsKey(String text) {
+        return text.contains("KEY") || text.contains("PuTTY");
     }
 }
