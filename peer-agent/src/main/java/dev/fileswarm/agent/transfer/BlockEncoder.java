@@ -32,7 +32,7 @@ final class BlockEncoder {
     /** Encodes blocks for a peer that reads in this scope. A base outside the scope counts as not held. */
     Encoded encode(ServeJob.OfBlocks job, Blocks blocks, Scope scope) throws InterruptedException {
         Encoded raw = new Encoded(blocks, blocks.data().remaining());
-        if (!compression.shouldEncode(blocks)) return raw;
+        if (!compression.shouldEncode(blocks, job.asked().base().isPresent())) return raw;
         return delta(job, blocks, scope)
                 .map(frame -> new Encoded(frame, frame.data().remaining()))
                 .or(() -> compression

@@ -41,12 +41,17 @@ final class LinkCompression {
     private final AtomicInteger codecsThere = new AtomicInteger();
 
     @GuardedBy("this")
-    private final CompressionTuner tuner;
+    private final CompressionTuner plainTuner;
+
+    /** Deltas can win by far on a link where compression has lost. */
+    @GuardedBy("this")
+    private final CompressionTuner deltaTuner;
 
     LinkCompression(Compression mode, Clock clock) {
         this.mode = mode;
         this.clock = clock;
-        this.tuner = new CompressionTuner(clock.nanos());
+        this.plainTuner = new CompressionTuner(clock.nanos());
+        this.deltaTuner = new CompressionTuner(clock.nanos());
     }
 
     /** The frame to send before requesting blocks of this content, at most once. May block while the library loads. */
@@ -93,9 +98,9 @@ final class LinkCompression {
     }
 
     /** Whether to try a delta or compression for these blocks. Call it once for each frame that is sent. */
-    boolean shouldEncode(Blocks blocks) {
+    boolean shouldEncode(Blocks blocks, boolean hasBase) {
         if (mode == Compression.OFF || !has(codecsThere, AcceptCompression.ZSTD)) return false;
-        return mode == Compression.ON || isFaster(blocks);
+        return mode == Compression.ON || isFaster(blocks, hasBase);
     }
 
     /** Returns the blocks compressed, or empty if they are to be sent as they are. */
@@ -116,7 +121,8 @@ final class LinkCompression {
         WIRE_BYTES.addAndGet(wireBytes);
     }
 
-    private synchronized boolean isFaster(Blocks blocks) {
+    private synchronized boolean isFaster(Blocks blocks, boolean hasBase) {
+        CompressionTuner tuner = hasBase ? deltaTuner : plainTuner;
         tuner.sending(
                 blocks.data().remaining(),
                 new CompressionTuner.Totals(BUSY_NANOS.get(), WIRE_BYTES.get()),
