@@ -33,7 +33,7 @@ final class CompressionTuner {
     /** A socket takes about this much at once, however slow its line is. */
     private static final long BUFFERED_BYTES = 1 << 20;
 
-    /** With more pauses than this and no whole window, frames are so rare that compressing them costs nothing. */
+    /** After more idle periods than this without a full window, the tuner compresses again: rare frames cost little to compress. */
     private static final int MAX_RAW_PAUSES = 8;
 
     /** What all links together have spent so far: time on compressing, and bytes on the wire. */
@@ -89,7 +89,7 @@ final class CompressionTuner {
         bytesSinceTrial += rawBytes;
     }
 
-    /** After a pause, a link on which raw blocks have won goes on with them. */
+    /** Resets the tuner after an idle period. Compression stays off if it did not raise the goodput at the last comparison. */
     private void resume(long nowNanos) {
         boolean hasRawWon = rawBytesPerNano > 0 && !isCompressionFaster();
         pausesInRow++;
@@ -144,7 +144,7 @@ final class CompressionTuner {
             nextTrialNanos = nowNanos + TRIAL_INTERVAL_NANOS;
             compresses = !compresses;
         } else {
-            // One slow window may be an accident, so raw blocks soon get another trial.
+            // One slow window may be noise, so the tuner schedules an early trial of raw blocks.
             if (!compresses && !wasTrial && isCompressionFaster()) {
                 nextTrialNanos = nowNanos;
                 bytesSinceTrial = 0;

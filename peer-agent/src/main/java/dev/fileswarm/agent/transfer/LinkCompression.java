@@ -43,7 +43,7 @@ final class LinkCompression {
     @GuardedBy("this")
     private final CompressionTuner plainTuner;
 
-    /** Deltas can win by far on a link where compression has lost. */
+    /** For requests with a base. Deltas can raise a link's goodput where plain compression does not. */
     @GuardedBy("this")
     private final CompressionTuner deltaTuner;
 

@@ -20,10 +20,10 @@ class CompressionTunerTest {
         return compressedShare(linkBytesPerSecond, 30);
     }
 
-    private double compressedShare(double linkBytesPerSecond, int seconds) {
+    private double compressedShare(double linkBytesPerSecond, double seconds) {
         long startNanos = nowNanos;
         long compressedNanos = 0;
-        while (nowNanos - startNanos < seconds * 1_000_000_000L) {
+        while (nowNanos - startNanos < seconds * 1e9) {
             tuner.sending(FRAME_BYTES, new CompressionTuner.Totals(busyNanos, wireBytes), nowNanos);
             wireBytes += FRAME_BYTES / (tuner.compresses() ? shrinkFactor : 1);
             long workNanos = tuner.compresses() ? (long) (FRAME_BYTES * 1e9 / compressBytesPerSecond) : 0;
@@ -93,5 +93,14 @@ class CompressionTunerTest {
         compressedShare(3000e6, 1);
 
         assertThat(compressedShare(0.5e6)).isGreaterThan(0.8);
+    }
+
+    @Test
+    void a_fast_link_returns_to_raw_blocks_soon_after_a_brief_slowdown() {
+        compressedShare(3000e6, 1);
+        compressedShare(12e6, 0.55);
+        assertThat(tuner.compresses()).isTrue();
+
+        assertThat(compressedShare(3000e6, 5)).isLessThan(0.15);
     }
 }
