@@ -75,6 +75,8 @@
         <!-- Prints only failures and totals; false adds stack traces and a line for each class. Logs are in target/*-reports. -->
         <test.quiet>true</test.quiet>
         <test.compiler.options/>
+        <!-- For the JVMs of tests, which spend much of their life loading classes. CI's run of the archive verifies bytecode. -->
+        <test.startup.options>-XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.startup.options>
         <!-- A container of it is what the store's tests run on under -Pmongodb. -->
         <test.mongodb.image/>
         <!-- -Dlint.skip leaves out Error Prone, NullAway and the check of their exemption list. -->

@@ -16,11 +16,11 @@
         <!-- The launcher command that runs before the first test. Training the start-up caches takes longer than it saves here. -->
         <launcher.preparation>unpack</launcher.preparation>
         <!-- The tests start JVMs that live for seconds. These options make each start cheaper. -->
-        <launcher.jvm.options>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</launcher.jvm.options>
+        <launcher.jvm.options>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:-UsePerfData ${test.startup.options}</launcher.jvm.options>
         <!-- Whether every command, agent and tracker goes through the launcher, instead of most running in the tests' JVM. -->
         <launcher.always>false</launcher.always>
         <!-- Many agents and trackers share this JVM, so their virtual threads get more carriers than there are processors. -->
-        <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -Djdk.virtualThreadScheduler.parallelism=8</test.compiler.options>
+        <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -Xmn256m -Djdk.virtualThreadScheduler.parallelism=8 ${test.startup.options}</test.compiler.options>
     </properties>
 
     <dependencies>

@@ -13,7 +13,7 @@
     <properties>
         <!-- Ciphers, hashes and simulations need the optimizing compiler. Less inlining keeps it cheap for the rest.
              Many agents share this JVM, so their virtual threads get more carriers than there are processors. -->
-        <test.compiler.options>-XX:CompilationMode=default -XX:MaxInlineLevel=6 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000 -Xmn512m -Djdk.virtualThreadScheduler.parallelism=6</test.compiler.options>
+        <test.compiler.options>-XX:CompilationMode=default -XX:MaxInlineLevel=6 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000 -Xmn512m -Djdk.virtualThreadScheduler.parallelism=6 ${test.startup.options}</test.compiler.options>
     </properties>
 
     <dependencies>
@@ -136,7 +136,7 @@
                 <configuration>
                     <environmentVariables>
                         <!-- For the background agents that commands under test start, which live for seconds. -->
-                        <JAVA_TOOL_OPTIONS>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:-UsePerfData</JAVA_TOOL_OPTIONS>
+                        <JAVA_TOOL_OPTIONS>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:-UsePerfData ${test.startup.options}</JAVA_TOOL_OPTIONS>
                     </environmentVariables>
                 </configuration>
             </plugin>

@@ -12,7 +12,7 @@
 
     <properties>
         <!-- These tests end before what the second compiler makes has paid for itself: a third of their processor time. -->
-        <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseParallelGC -Xmn512m</test.compiler.options>
+        <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseParallelGC -Xmn512m ${test.startup.options}</test.compiler.options>
         <beans.directory>${project.build.directory}/beans</beans.directory>
     </properties>
 
