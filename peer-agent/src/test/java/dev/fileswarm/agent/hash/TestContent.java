@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.hash;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
@@ -85,6 +87,11 @@ public final class TestContent {
 
     public BlockRun wholeOf(ChunkIndex chunk) {
         return new BlockRun(chunk, 0, layout.blockCount(chunk));
+    }
+
+    /** Asserts that the file has exactly these bytes. AssertJ's own comparison reads one byte at a time. */
+    public void assertWrittenTo(Path file) throws IOException {
+        assertArrayEquals(bytes, Files.readAllBytes(file), file::toString);
     }
 
     public Path writeTo(Path file) throws IOException {

@@ -51,7 +51,7 @@ class PartFileConcurrencyTest {
             assertThat(verified).hasValue(content.layout().chunkCount());
             part.finish(false);
         }
-        assertThat(folder.resolve("busy")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("busy"));
     }
 
     private static void bringRun(
@@ -126,7 +126,7 @@ class PartFileConcurrencyTest {
         } finally {
             done.set(true);
         }
-        assertThat(folder.resolve("interrupted")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("interrupted"));
     }
 
     @Test

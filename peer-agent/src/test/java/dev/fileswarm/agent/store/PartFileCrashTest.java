@@ -8,6 +8,7 @@ import dev.fileswarm.agent.hash.TestContent;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
+import dev.fileswarm.agent.model.ContentId;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 class PartFileCrashTest {
     private static final String NAME = "killed";
     private static final int THREADS = 3;
+    private static final ContentId LOCKED = TestContent.standard(100_000).id();
 
     @TempDir
     private Path folder;
@@ -58,7 +60,7 @@ class PartFileCrashTest {
             }
             assertThat(folder).isDirectoryNotContaining("glob:**.part*");
         }
-        assertThat(finished).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(finished);
     }
 
     private static void note(String line, Set<Integer> verified) {
@@ -78,27 +80,25 @@ class PartFileCrashTest {
 
     @Test
     void a_file_that_another_process_fetches_into_is_locked_until_that_ends() throws Exception {
-        TestContent content = content();
         try (ChildProcess holder = ChildProcess.start(Holder.class, List.of(), folder)) {
             holder.await("open");
-            assertThatThrownBy(() -> PartFile.open(folder, NAME, content.id()))
+            assertThatThrownBy(() -> PartFile.open(folder, NAME, LOCKED))
                     .satisfies(StoreKind.is(StoreException.Kind.LOCKED))
                     .hasMessageContaining("another process");
             holder.kill();
         }
-        PartFile.open(folder, NAME, content.id()).close();
+        PartFile.open(folder, NAME, LOCKED).close();
     }
 
     @Test
     void a_file_that_this_process_fetches_into_is_locked_too() throws Exception {
-        TestContent content = content();
-        try (PartFile part = PartFile.open(folder, NAME, content.id())) {
-            assertThatThrownBy(() -> PartFile.open(folder, NAME, content.id()))
+        try (PartFile part = PartFile.open(folder, NAME, LOCKED)) {
+            assertThatThrownBy(() -> PartFile.open(folder, NAME, LOCKED))
                     .satisfies(StoreKind.is(StoreException.Kind.LOCKED))
                     .hasMessageContaining("this process");
             assertThat(part.held().isEmpty()).isTrue();
         }
-        PartFile.open(folder, NAME, content.id()).close();
+        PartFile.open(folder, NAME, LOCKED).close();
     }
 
     /** Fetches what is missing, blocks in any order, on several threads, and says which chunks were verified. */
@@ -142,8 +142,7 @@ class PartFileCrashTest {
     /** Holds the file until it is killed. */
     static final class Holder {
         public static void main(String[] arguments) throws Exception {
-            try (PartFile part =
-                    PartFile.open(Path.of(arguments[0]), NAME, content().id())) {
+            try (PartFile part = PartFile.open(Path.of(arguments[0]), NAME, LOCKED)) {
                 System.out.println(part.isComplete() ? "complete" : "open");
                 Thread.currentThread().join();
             }

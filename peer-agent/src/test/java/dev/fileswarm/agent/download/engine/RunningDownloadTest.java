@@ -121,7 +121,7 @@ class RunningDownloadTest {
         DownloadSummary summary = fetch(content, plan, new DownloadTarget.ToFile(false));
 
         assertThat(summary.end()).isEqualTo(new DownloadEnd.Finished(folder.resolve("got")));
-        assertThat(folder.resolve("got")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("got"));
         assertThat(summary.carried().udpBytes()).isPositive();
         assertThat(summary.carried().tcpBytes()).isPositive();
         assertThat(summary.carried().udpBytes() + summary.carried().tcpBytes())
@@ -140,7 +140,7 @@ class RunningDownloadTest {
         DownloadSummary summary = fetch(content, new DownloadTarget.ToFile(false));
 
         assertThat(summary.peers()).extracting(PeerProgress::bytes).containsOnly(4L * MIB);
-        assertThat(folder.resolve("got")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("got"));
     }
 
     @Test
@@ -161,8 +161,8 @@ class RunningDownloadTest {
                     .allMatch(peer -> peer.bytes() == 6 * MIB);
             assertThat(second.await().end()).isInstanceOf(DownloadEnd.Finished.class);
         }
-        assertThat(folder.resolve("got")).hasBinaryContent(content.bytes());
-        assertThat(otherFolder.resolve("got")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("got"));
+        content.assertWrittenTo(otherFolder.resolve("got"));
     }
 
     private static ChunkSet everySecond(TestContent content, int first) {
@@ -202,7 +202,7 @@ class RunningDownloadTest {
         assertThat(summary.end()).isInstanceOf(DownloadEnd.Finished.class);
         assertThat(first.servedBytes.get()).isPositive();
         assertThat(second.servedBytes.get()).isPositive();
-        assertThat(folder.resolve("got")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("got"));
     }
 
     @Test
@@ -222,7 +222,7 @@ class RunningDownloadTest {
         // For some blocks of a chunk, or for all of one that nobody else gave to: whichever is whole first.
         assertThat(recorder.blamed.get(new PeerName("liar"))).contains("chunk", "bad");
         part.close();
-        assertThat(folder.resolve("got")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("got"));
     }
 
     @Test
@@ -289,7 +289,7 @@ class RunningDownloadTest {
 
         assertThat(summary.end()).isInstanceOf(DownloadEnd.Finished.class);
         assertThat(summary.receivedBytes()).isLessThanOrEqualTo(11L * MIB);
-        assertThat(folder.resolve("got")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("got"));
     }
 
     @Test
@@ -310,7 +310,7 @@ class RunningDownloadTest {
 
         assertThat(second.end()).isInstanceOf(DownloadEnd.Finished.class);
         assertThat(second.receivedBytes()).isEqualTo(MIB / 2);
-        assertThat(folder.resolve("got")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("got"));
     }
 
     @Test
@@ -328,7 +328,7 @@ class RunningDownloadTest {
 
         DownloadSummary forced = fetch(content, new DownloadTarget.ToFile(true));
         assertThat(forced.receivedBytes()).isZero();
-        assertThat(folder.resolve("got")).hasBinaryContent(content.bytes());
+        content.assertWrittenTo(folder.resolve("got"));
     }
 
     @Test
