@@ -35,6 +35,7 @@ public final class ReplicaSet implements AutoCloseable {
                         new Document("_id", i).append("host", members.get(i).host()))
                 .toList();
         members.getFirst().run(new Document("replSetInitiate", new Document("_id", NAME).append("members", hosts)));
+        Await.until("the first member is elected", members.getFirst()::stepUp);
         awaitWhole();
     }
 
@@ -122,6 +123,16 @@ public final class ReplicaSet implements AutoCloseable {
         private void signal(String name) throws IOException {
             Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start();
             if (kill.onExit().join().exitValue() != 0) throw new IOException("cannot signal " + host());
+        }
+
+        /** Calls an election now, instead of after the election timeout, and returns whether this member has won it. */
+        private boolean stepUp() {
+            try {
+                run(new Document("replSetStepUp", 1));
+                return true;
+            } catch (MongoException e) {
+                return false; // the members are still starting
+            }
         }
 
         private boolean says(String role) {

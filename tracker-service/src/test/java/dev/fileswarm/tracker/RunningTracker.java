@@ -14,7 +14,16 @@ import org.springframework.aot.AotDetector;
 /** A tracker as a process of its own, on free ports; its standard error goes to a file in {@code target/tracker-logs}. */
 public final class RunningTracker implements AutoCloseable {
     private static final String READY = "fileswarm tracker listening on ";
-    private static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+
+    /** The process lives for seconds, most of which it spends loading classes. */
+    private static final List<String> JVM_OPTIONS = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-XX:MetaspaceSize=256m",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-AOTReplayTraining",
+            "-Dspring.backgroundpreinitializer.ignore=true");
+
     private static final Path LOGS = Path.of("target", "tracker-logs");
     private static final long STOP_BOUND_SECONDS = 5;
     private static final long KILL_BOUND_SECONDS = 30;
@@ -34,7 +43,7 @@ public final class RunningTracker implements AutoCloseable {
         ProcessBuilder process = new ProcessBuilder(command);
         process.environment().remove(MongoUri.VARIABLE);
         process.environment().put("FILESWARM_NO_BUILD", "1");
-        process.environment().put("FILESWARM_JAVA_OPTS", FIRST_COMPILER_ONLY);
+        process.environment().put("FILESWARM_JAVA_OPTS", String.join(" ", JVM_OPTIONS));
         return process;
     }
 
@@ -46,18 +55,20 @@ public final class RunningTracker implements AutoCloseable {
         return arguments;
     }
 
-    /** These classes; or what was packaged of them, which starts faster, by {@code -Dfileswarm.launcher=PATH}. */
+    /** These classes; or what was packaged of them, which starts faster, by {@code -Dlauncher.executable=PATH}. */
     private static List<String> program() {
-        String launcher = System.getProperty("fileswarm.launcher");
+        String launcher = System.getProperty("launcher.executable");
         if (launcher != null) return List.of(launcher);
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                FIRST_COMPILER_ONLY,
-                "-XX:+UseSerialGC",
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(JVM_OPTIONS);
+        command.addAll(List.of(
+                "-XX:-BytecodeVerificationRemote",
                 "-D" + AotDetector.AOT_ENABLED + "=" + AotDetector.useGeneratedArtifacts(),
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                TrackerMain.class.getName());
+                TrackerMain.class.getName()));
+        return command;
     }
 
     /** Returns once it listens. */

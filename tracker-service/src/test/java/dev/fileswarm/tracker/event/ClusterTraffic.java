@@ -39,7 +39,7 @@ final class ClusterTraffic implements AutoCloseable {
 
     ClusterTraffic(URI url) {
         trackers = new Api(url);
-        receiver = TestPeer.registered(trackers, "ann");
+        receiver = TestPeer.registered(trackers, "receiver");
         for (int i = 0; i < WRITERS; i++)
             writers.add(new ClusterWriter(trackers, "writer-" + i, receiver.name(), strange));
         listener = Listener.start(receiver, url);

@@ -21,14 +21,20 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three trackers as processes of their own, on one store, behind a balancer. */
 @OnGivenStore
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ManyTrackersOnGivenStoreTest {
     private static final long SEED = Long.getLong("kill.seed", 20_261_120);
     private static final int KILLS = Integer.getInteger("kill.rounds", 2);
@@ -39,12 +45,11 @@ class ManyTrackersOnGivenStoreTest {
     private GivenStore store;
     private Relay toStore;
     private Relay balancer;
+    private Path folder;
 
-    @TempDir
-    Path folder;
-
-    @BeforeEach
-    void start() throws Exception {
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        folder = temporary;
         store = GivenStore.fresh();
         toStore = Relay.to(List.of(store.address()));
         try (ExecutorService starting = Executors.newCachedThreadPool()) {
@@ -59,7 +64,7 @@ class ManyTrackersOnGivenStoreTest {
                 trackers.stream().map(ManyTrackersOnGivenStoreTest::address).toList());
     }
 
-    @AfterEach
+    @AfterAll
     void stop() {
         trackers.forEach(RunningTracker::close);
         if (balancer != null) balancer.close();
@@ -68,6 +73,7 @@ class ManyTrackersOnGivenStoreTest {
     }
 
     @Test
+    @Order(1) // before the outage, from which the trackers recover one by one
     @Timeout(1_800)
     void a_peer_registers_at_one_announces_at_another_and_listens_at_a_third() {
         Api one = trackers.get(0).api();

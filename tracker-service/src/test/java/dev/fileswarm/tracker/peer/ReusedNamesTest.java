@@ -13,9 +13,13 @@ import org.junit.jupiter.api.Test;
 class ReusedNamesTest {
     private static final String PATH = "/api/v1/sessions/current/name-reuse";
 
+    TestTracker start() {
+        return TestTracker.start(Map.of());
+    }
+
     @Test
     void a_name_with_a_new_key_is_told_which_earlier_agents_may_refuse_it() {
-        try (TestTracker tracker = TestTracker.start(Map.of())) {
+        try (TestTracker tracker = start()) {
             TestPeer.unregistered(tracker.api(), "earlier").register(4000, 0).is(201);
             TestPeer current = TestPeer.unregistered(tracker.api(), "current");
             Map<String, Object> registration =
