@@ -71,7 +71,7 @@
         <excluded.test.groups>long</excluded.test.groups>
         <!-- Whether randomized tests run with all of their seeds. -->
         <test.long>false</test.long>
-        <test.jvm.options>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.options>
+        <test.jvm.options>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED --add-opens=java.base/sun.nio.fs=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.options>
         <!-- Prints only failures and totals; false adds stack traces and a line for each class. Logs are in target/*-reports. -->
         <test.quiet>true</test.quiet>
         <test.compiler.options/>

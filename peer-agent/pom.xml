@@ -154,6 +154,8 @@
                             <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                             <!-- LaneTrial loads the module for vectors. -->
                             <Add-Exports>java.base/jdk.internal.module</Add-Exports>
+                            <!-- Stat reads the JDK's file attributes. -->
+                            <Add-Opens>java.base/sun.nio.fs</Add-Opens>
                         </manifestEntries>
                     </archive>
                 </configuration>
