@@ -19,7 +19,7 @@ import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
- * SHA-256 (FIPS 180-4) of several whole blocks at once, one in each lane of the processor's vectors. Names are the standard's. For one
+ * SHA-256 (FIPS 180-4) of several blocks at once, one in each lane of the processor's vectors. Names are the standard's. For one
  * thread at a time.
  *
  * <p>Not even a constant of this class can be used before {@link LaneTrial#loadVectors}, and until the JIT has compiled it it is a hundred
@@ -48,12 +48,8 @@ final class LaneSha256 {
     private static final int[] K = rows(ROUNDS, i -> fraction(Math.cbrt(PRIMES[i])));
     private static final int[] INITIAL = rows(STATE_WORDS, i -> fraction(Math.sqrt(PRIMES[i])));
 
-    /** What follows a block of full length: a one, zeros, and the length in bits. */
-    private static final int[] PADDING = rows(MESSAGE_WORDS, i -> switch (i) {
-        case 0 -> 0x80000000;
-        case MESSAGE_WORDS - 1 -> ChunkLayout.BLOCK_BYTES * Byte.SIZE;
-        default -> 0;
-    });
+    /** The last bytes of a block and their padding take at most two steps. */
+    private static final int END_BYTES = 2 * MESSAGE_BYTES;
 
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
@@ -71,6 +67,18 @@ final class LaneSha256 {
 
     /** Two squares of words, from one of which to the other they are transposed step by step. */
     private final int[] squares = new int[2 * SQUARE_WORDS];
+
+    /** For each lane: where its next bytes are, and how many steps it has left. */
+    private final int[] positions = IntStream.range(0, LANES)
+            .map(lane -> lane * ChunkLayout.BLOCK_BYTES)
+            .toArray();
+
+    private final int[] steps = new int[LANES];
+
+    private final int[] savedState = new int[state.length];
+
+    /** The padded end of each block. */
+    private final byte[] ends = new byte[LANES * END_BYTES];
 
     /** Blocks from outside of the heap, once there were some. */
     private byte[] copy;
@@ -115,20 +123,72 @@ final class LaneSha256 {
     }
 
     private void hash(byte[] blocks, int from, int count, byte[] into, int offset) {
-        System.arraycopy(INITIAL, 0, state, 0, state.length);
-        for (int at = from; at < from + ChunkLayout.BLOCK_BYTES; at += MESSAGE_BYTES) step(blocks, at, count);
-        System.arraycopy(PADDING, 0, schedule, 0, PADDING.length);
-        extend(schedule);
-        compress(schedule, state);
+        BlockSlice[] slices = new BlockSlice[count];
         for (int lane = 0; lane < count; lane++) {
-            int at = offset + lane * Digest.BYTES;
+            slices[lane] = new BlockSlice(
+                    from + lane * ChunkLayout.BLOCK_BYTES, ChunkLayout.BLOCK_BYTES, offset + lane * Digest.BYTES);
+        }
+        hash(blocks, slices, into);
+    }
+
+    /** Hashes up to {@link #LANES} blocks of any lengths, in the time of the longest. */
+    void hash(byte[] bytes, BlockSlice[] blocks, byte[] into) {
+        System.arraycopy(INITIAL, 0, state, 0, state.length);
+        for (int lane = 0; lane < blocks.length; lane++) {
+            positions[lane] = blocks[lane].offset();
+            steps[lane] = blocks[lane].length() / MESSAGE_BYTES;
+        }
+        takeSteps(bytes, blocks.length);
+        Arrays.fill(ends, (byte) 0);
+        for (int lane = 0; lane < blocks.length; lane++) pad(bytes, blocks[lane], lane);
+        takeSteps(ends, blocks.length);
+        for (int lane = 0; lane < blocks.length; lane++) {
             for (int word = 0; word < STATE_WORDS; word++) {
-                INTS.set(into, at + word * Integer.BYTES, state[word * LANES + lane]);
+                INTS.set(into, blocks[lane].hashOffset() + word * Integer.BYTES, state[word * LANES + lane]);
             }
         }
     }
 
-    /** Digests 64 bytes of each block, those of the first at {@code from}. All the time of hashing is spent here. */
+    /** Points a lane at the last bytes of its block, followed by a one, zeros, and the length in bits. */
+    private void pad(byte[] bytes, BlockSlice block, int lane) {
+        int rest = block.length() % MESSAGE_BYTES;
+        int start = lane * END_BYTES;
+        positions[lane] = start;
+        steps[lane] = Math.ceilDiv(rest + 1 + Long.BYTES, MESSAGE_BYTES);
+        System.arraycopy(bytes, block.offset() + block.length() - rest, ends, start, rest);
+        ends[start + rest] = (byte) 0x80;
+        INTS.set(ends, start + steps[lane] * MESSAGE_BYTES - Integer.BYTES, block.length() * Byte.SIZE);
+    }
+
+    /** Takes all steps of all lanes. A lane that is done reads along with another, and then gets its state back. */
+    private void takeSteps(byte[] bytes, int count) {
+        for (int shortest = shortestLane(count); shortest >= 0; shortest = shortestLane(count)) {
+            int taken = steps[shortest];
+            for (int lane = 0; lane < count; lane++) {
+                if (steps[lane] <= 0) positions[lane] = positions[shortest];
+            }
+            System.arraycopy(state, 0, savedState, 0, state.length);
+            for (int done = 0; done < taken; done++) step(bytes, done * MESSAGE_BYTES, count);
+            for (int lane = 0; lane < count; lane++) {
+                if (steps[lane] <= 0) {
+                    for (int at = lane; at < state.length; at += LANES) state[at] = savedState[at];
+                }
+                positions[lane] += taken * MESSAGE_BYTES;
+                steps[lane] -= taken;
+            }
+        }
+    }
+
+    /** The lane that will be done next, or -1 if all are done. */
+    private int shortestLane(int count) {
+        int shortest = -1;
+        for (int lane = 0; lane < count; lane++) {
+            if (steps[lane] > 0 && (shortest < 0 || steps[lane] < steps[shortest])) shortest = lane;
+        }
+        return shortest;
+    }
+
+    /** Digests 64 bytes of each block, {@code from} bytes after its position. All the time of hashing is spent here. */
     void step(byte[] blocks, int from, int count) {
         for (int word = 0; word < MESSAGE_WORDS; word += LANES) {
             load(blocks, from + word * Integer.BYTES, count, squares);
@@ -151,9 +211,9 @@ final class LaneSha256 {
     // time, and be slower than one block after the other.
 
     /** Gives each block a row of its next words; the other rows keep what they have, which nobody looks at. */
-    private static void load(byte[] blocks, int from, int count, int[] square) {
+    private void load(byte[] blocks, int from, int count, int[] square) {
         for (int lane = 0; lane < count; lane++) {
-            ByteVector.fromArray(BYTE_SPECIES, blocks, from + lane * ChunkLayout.BLOCK_BYTES)
+            ByteVector.fromArray(BYTE_SPECIES, blocks, positions[lane] + from)
                     .reinterpretAsInts()
                     .lanewise(REVERSE_BYTES)
                     .intoArray(square, lane * LANES);

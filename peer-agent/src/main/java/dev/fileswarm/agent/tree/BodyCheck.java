@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.tree;
 
+import dev.fileswarm.agent.hash.BatchHasher;
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.hash.ParallelTasks;
 import dev.fileswarm.agent.hash.ProgressCounter;
-import dev.fileswarm.agent.hash.StreamHasher;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.Digest;
 import java.io.EOFException;
@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * be wrong, and the padding, which a receiver does not store but serves as zeros, could hold other bytes.
  */
 public final class BodyCheck {
-    private static final int BATCH_FILES = 64;
+    private static final int BATCH_FILES = 128;
+    private static final Set<OpenOption> READING = Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
 
     private final TreeIndex index;
     private final Path root;
@@ -60,7 +63,7 @@ public final class BodyCheck {
         if (index.isSingleFile()) return;
         BodyCheck check = new BodyCheck(index, root, blockHashes, filter, progress);
         ParallelTasks.<Batch>run("body-check", check::nextBatch, () -> {
-            StreamHasher hasher = new StreamHasher();
+            BatchHasher hasher = new BatchHasher();
             return batch -> check.check(batch, hasher);
         });
     }
@@ -77,19 +80,20 @@ public final class BodyCheck {
         return batch;
     }
 
-    private void check(Batch batch, StreamHasher hasher) throws IOException {
+    private void check(Batch batch, BatchHasher hasher) throws IOException {
         for (TreeEntry.File file : batch.files()) {
-            if (!rootOf(file, hasher).equals(file.content().root())) throw InvalidIndexException.wrongFileId(file);
+            if (!file.isLarge()) hasher.add((into, offset) -> read(file, into, offset), (int) file.sizeBytes());
+        }
+        Iterator<Digest> smallRoots = hasher.finish().iterator();
+        for (TreeEntry.File file : batch.files()) {
+            Digest found = file.isLarge() ? rootOfLarge(file) : smallRoots.next();
+            if (!found.equals(file.content().root())) throw InvalidIndexException.wrongFileId(file);
         }
         for (long block : batch.paddedBlocks()) checkPadding(block);
         progress.add(batch.files().stream().mapToLong(TreeEntry.File::sizeBytes).sum());
     }
 
-    private Digest rootOf(TreeEntry.File file, StreamHasher hasher) throws IOException {
-        if (!file.isLarge()) {
-            return hasher.hash(root.resolve(file.path()), LinkOption.NOFOLLOW_LINKS)
-                    .root();
-        }
+    private Digest rootOfLarge(TreeEntry.File file) throws IOException {
         ByteBuffer tail = ByteBuffer.allocate((int) (file.sizeBytes() % ChunkLayout.BLOCK_BYTES));
         readEnd(file, tail, tail.capacity());
         return blockHashes.fileRoot(file, tail.array());
@@ -112,11 +116,15 @@ public final class BodyCheck {
 
     /** Appends the last bytes of a file to the buffer. */
     private void readEnd(TreeEntry.File file, ByteBuffer into, int length) throws IOException {
+        read(file, into.limit(into.position() + length), file.sizeBytes() - length);
+    }
+
+    private void read(TreeEntry.File file, ByteBuffer into, long offset) throws IOException {
         Path path = root.resolve(file.path());
-        into.limit(into.position() + length);
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+        long end = offset + into.remaining();
+        try (FileChannel channel = FileChannel.open(path, READING)) {
             while (into.hasRemaining()) {
-                if (channel.read(into, file.sizeBytes() - into.remaining()) < 0) {
+                if (channel.read(into, end - into.remaining()) < 0) {
                     throw new EOFException(path + " is shorter than its " + file.sizeBytes() + " bytes");
                 }
             }

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.tree.scan;
 
 import static dev.fileswarm.agent.model.ChunkLayout.BLOCK_BYTES;
 
+import dev.fileswarm.agent.hash.BatchHasher;
 import dev.fileswarm.agent.hash.BlockHasher;
 import dev.fileswarm.agent.hash.Holes;
-import dev.fileswarm.agent.hash.StreamHasher;
 import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.tree.BlockHashFile;
 import dev.fileswarm.agent.tree.Segment;
@@ -12,7 +12,6 @@ import dev.fileswarm.agent.tree.TreeEntry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -23,10 +22,13 @@ final class SegmentHasher {
     private final SourceFiles files;
     private final BlockHashFile blockHashes;
     private final BlockHashFile fileRoots;
-    private final StreamHasher fileHasher = new StreamHasher();
+    private final BatchHasher fileHasher = new BatchHasher();
 
     /** Bytes of the body that are not hashed yet, from a block border on. */
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+
+    /** The block of the body at which the buffer starts. */
+    private long nextBlock;
 
     /** @param fileRoots receives the root of each file's id, by file number */
     SegmentHasher(SourceFiles files, BlockHashFile blockHashes, BlockHashFile fileRoots) {
@@ -37,23 +39,29 @@ final class SegmentHasher {
 
     /** Reads each file once and hashes it twice, since its own blocks are not aligned with the body's. */
     void hashPack(Segment pack) throws IOException {
-        long nextBlock = pack.firstBlock();
-        List<Digest> roots = new ArrayList<>();
+        nextBlock = pack.firstBlock();
         for (TreeEntry.File file : pack.files()) {
             try (SourceFiles.OpenFile in = files.open(file)) {
-                for (long done = 0; done < file.sizeBytes(); ) {
-                    if (buffer.position() == BUFFER_BYTES) nextBlock += flush(nextBlock, 0);
-                    int start = buffer.position();
-                    int count = (int) Math.min(BUFFER_BYTES - start, file.sizeBytes() - done);
-                    in.read(buffer.limit(start + count), done);
-                    fileHasher.update(buffer.array(), start, count);
-                    done += count;
-                }
+                fileHasher.add(
+                        (into, offset) -> {
+                            ByteBuffer bytes = into.slice();
+                            in.read(into, offset);
+                            append(bytes);
+                        },
+                        (int) file.sizeBytes());
             }
-            roots.add(fileHasher.finish().root());
         }
-        storeRoots(pack, roots);
-        flush(nextBlock, pack.paddingBytes());
+        storeRoots(pack, fileHasher.finish());
+        flush(pack.paddingBytes());
+    }
+
+    private void append(ByteBuffer bytes) throws IOException {
+        for (int done = 0; done < bytes.limit(); ) {
+            if (!buffer.hasRemaining()) flush(0);
+            int count = Math.min(buffer.remaining(), bytes.limit() - done);
+            buffer.put(bytes.slice(done, count));
+            done += count;
+        }
     }
 
     /** Stores the roots of a segment's files, with one write for each run of consecutive numbers. Empty files leave gaps. */
@@ -91,13 +99,14 @@ final class SegmentHasher {
         }
         files.requireUnchanged(file);
         buffer.put(tail);
-        flush(large.firstBlock() + file.sizeBytes() / BLOCK_BYTES, large.paddingBytes());
+        nextBlock = large.firstBlock() + file.sizeBytes() / BLOCK_BYTES;
+        flush(large.paddingBytes());
         fileRoots.write(file.number(), blockHashes.fileRoot(file, tail).toBytes());
         return tail.length;
     }
 
-    /** Pads the buffer, stores its block hashes and empties it. Returns the number of blocks. */
-    private int flush(long firstBlock, int paddingBytes) throws IOException {
+    /** Pads the buffer, stores its block hashes and empties it. */
+    private void flush(int paddingBytes) throws IOException {
         int length = buffer.position() + paddingBytes;
         Arrays.fill(buffer.array(), buffer.position(), length, (byte) 0);
         int blocks = Math.ceilDiv(length, BLOCK_BYTES);
@@ -105,8 +114,8 @@ final class SegmentHasher {
         try (BlockHasher hasher = BlockHasher.borrow()) {
             hasher.hash(buffer.position(0).limit(length), hashes, 0);
         }
-        blockHashes.write(firstBlock, hashes);
+        blockHashes.write(nextBlock, hashes);
         buffer.clear();
-        return blocks;
+        nextBlock += blocks;
     }
 }
