@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record EntryPair(
         @Nullable TreeEntry former, @Nullable TreeEntry next) {
     /** Pairs two sequences that are in index order, as they are read. */
-    public static Iterable<EntryPair> of(Iterable<TreeEntry> former, Iterable<TreeEntry> next) {
+    public static Iterable<EntryPair> of(Iterable<? extends TreeEntry> former, Iterable<? extends TreeEntry> next) {
         return () -> new Merge(former.iterator(), next.iterator());
     }
 
@@ -31,12 +31,12 @@ public record EntryPair(
     }
 
     private static final class Merge extends Lookahead<EntryPair> {
-        private final Iterator<TreeEntry> formers;
-        private final Iterator<TreeEntry> nexts;
+        private final Iterator<? extends TreeEntry> formers;
+        private final Iterator<? extends TreeEntry> nexts;
         private @Nullable TreeEntry former;
         private @Nullable TreeEntry next;
 
-        Merge(Iterator<TreeEntry> formers, Iterator<TreeEntry> nexts) {
+        Merge(Iterator<? extends TreeEntry> formers, Iterator<? extends TreeEntry> nexts) {
             this.formers = formers;
             this.nexts = nexts;
         }

@@ -76,7 +76,7 @@ final class IndexReader {
         }
     }
 
-    /** @param packEnds the entries after which no pack is open, by number; null to compute that from their paths */
+    /** @param packEnds the entries after which no pack is open, by number; null for the first pass, which validates the paths */
     IndexReader(PositionalFile file, IndexHeader header, Position start, int bufferBytes, @Nullable BitSet packEnds) {
         this.packEnds = packEnds;
         this.header = header;
@@ -126,6 +126,10 @@ final class IndexReader {
         return layout.endOffset();
     }
 
+    EntryKind kind() {
+        return kind;
+    }
+
     boolean isPackOpen() {
         return layout.isPackOpen();
     }
@@ -173,6 +177,11 @@ final class IndexReader {
         int previousRank = extendsPrevious ? Integer.MIN_VALUE : rankAt(shared);
         in.readFully(path, shared, (int) suffixBytes);
         pathLength = shared + (int) suffixBytes;
+        if (packEnds == null) validatePath(shared, extendsPrevious, previousRank);
+    }
+
+    private void validatePath(int shared, boolean extendsPrevious, int previousRank) throws InvalidIndexException {
+        int suffixBytes = pathLength - shared;
 
         Optional<String> problem = TreePaths.pathProblem(path, pathLength);
         if (problem.isPresent()) throw invalid(problem.get());

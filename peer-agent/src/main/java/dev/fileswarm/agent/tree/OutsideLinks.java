@@ -31,7 +31,7 @@ final class OutsideLinks {
 
     List<TreeEntry.Link> find(int limit) {
         List<TreeEntry.Link> found = new ArrayList<>();
-        for (TreeEntry entry : index.entries()) {
+        for (TreeEntry entry : index.links()) {
             if (entry instanceof TreeEntry.Link link && !staysInside(link)) found.add(link);
             if (found.size() == limit) break;
         }

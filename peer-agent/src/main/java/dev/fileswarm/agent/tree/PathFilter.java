@@ -68,9 +68,8 @@ public final class PathFilter {
 
     /** The selected entries and the folders above them, in index order: exactly what a receiver creates. */
     public Iterable<TreeEntry> entriesOf(TreeIndex index) {
-        return selectsAll()
-                ? index.entries()
-                : () -> new Selection(index.entries().iterator());
+        Iterable<TreeEntry> entries = index.entries(number -> !omittedFiles.get(number));
+        return hasNoPatterns() ? entries : () -> new Selection(entries.iterator());
     }
 
     /** The selected files, in index order. */

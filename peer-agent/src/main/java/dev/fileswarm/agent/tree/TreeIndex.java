@@ -7,10 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,15 +22,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe, and unaffected by interrupts. Read errors after {@link #open} are {@link UncheckedIOException}s.
  */
 public final class TreeIndex implements AutoCloseable {
-    private static final int STREAM_BUFFER_BYTES = 64 * 1024;
+    static final int STREAM_BUFFER_BYTES = 64 * 1024;
     private static final int LOOKUP_BUFFER_BYTES = 4 * 1024;
 
     private final PositionalFile file;
     private final IndexHeader header;
-    private final Checkpoints checkpoints = new Checkpoints();
-
-    /** Filled by the validation, so that later passes need not hash every path again. */
-    private final BitSet packEnds = new BitSet();
+    private final IndexOutline outline;
 
     private TreeIndex(PositionalFile file) throws IOException {
         TreeLimits.requireIndexSize(file.sizeBytes());
@@ -36,7 +35,7 @@ public final class TreeIndex implements AutoCloseable {
         file.read(0, headerBytes);
         this.file = file;
         this.header = IndexHeader.decode(headerBytes);
-        validateEntries();
+        this.outline = IndexOutline.of(file, header);
         if (header.isSingleFile()) validateSingleFile();
     }
 
@@ -79,15 +78,16 @@ public final class TreeIndex implements AutoCloseable {
 
     /** All entries in index order. An iterator needs no closing. */
     public Iterable<TreeEntry> entries() {
-        return () -> new Lookahead<>() {
-            private final IndexReader reader = streamReader();
+        return entries(_ -> true);
+    }
 
-            @Override
-            @Nullable
-            TreeEntry read() throws IOException {
-                return reader.next() ? reader.entry() : null;
-            }
-        };
+    /** All folders and links, and the files with these numbers. */
+    Iterable<TreeEntry> entries(IntPredicate hasNumber) {
+        return select(reader -> !reader.kind().isFile() || hasNumber.test(reader.filesRead() - 1), IndexReader::entry);
+    }
+
+    Iterable<TreeEntry> links() {
+        return select(reader -> reader.kind() == EntryKind.LINK, IndexReader::entry);
     }
 
     /** All files in index order, empty ones included. */
@@ -97,13 +97,29 @@ public final class TreeIndex implements AutoCloseable {
 
     /** The files with these numbers, in index order. */
     public Iterable<TreeEntry.File> files(IntPredicate hasNumber) {
+        return select(reader -> reader.kind().isFile() && hasNumber.test(reader.filesRead() - 1), IndexReader::file);
+    }
+
+    /** The files whose size passes the test, in index order. */
+    public Iterable<TreeEntry.File> filesOfSize(LongPredicate hasSize) {
+        return select(reader -> reader.kind().isFile() && hasSize.test(reader.sizeBytes()), IndexReader::file);
+    }
+
+    /** The files that are segments of their own, in index order. */
+    public Iterable<TreeEntry.File> largeFiles() {
+        return filesOfSize(size -> size >= BodyLayout.LARGE_FILE_BYTES);
+    }
+
+    /** Makes objects only of the selected entries, which is most of the cost of a pass. */
+    private <T> Iterable<T> select(Predicate<IndexReader> isSelected, Function<IndexReader, T> toEntry) {
         return () -> new Lookahead<>() {
             private final IndexReader reader = streamReader();
 
             @Override
-            TreeEntry.@Nullable File read() throws IOException {
-                for (int number = reader.filesRead(); reader.next(); number = reader.filesRead()) {
-                    if (reader.filesRead() > number && hasNumber.test(number)) return reader.file();
+            @Nullable
+            T read() throws IOException {
+                while (reader.next()) {
+                    if (isSelected.test(reader)) return toEntry.apply(reader);
                 }
                 return null;
             }
@@ -138,7 +154,7 @@ public final class TreeIndex implements AutoCloseable {
         List<TreeEntry.File> files = new ArrayList<>();
         if (lengthBytes <= 0) return files;
         long end = Math.min(bodyOffset + lengthBytes, body().sizeBytes());
-        IndexReader reader = lookupReader(checkpoints.last(position -> position.isBefore(bodyOffset)));
+        IndexReader reader = lookupReader(outline.checkpoints().last(position -> position.isBefore(bodyOffset)));
         try {
             while (reader.bodyEnd() < end && reader.next()) {
                 boolean overlaps = reader.bodyEnd() > bodyOffset && reader.bodyEnd() - reader.sizeBytes() < end;
@@ -170,7 +186,7 @@ public final class TreeIndex implements AutoCloseable {
     /** The first entry whose path is not before the given one in index order. */
     public Optional<TreeEntry> ceiling(String path) {
         byte[] wanted = path.getBytes(StandardCharsets.UTF_8);
-        IndexReader reader = lookupReader(checkpoints.last(position -> position.isBefore(wanted)));
+        IndexReader reader = lookupReader(outline.checkpoints().last(position -> position.isBefore(wanted)));
         try {
             while (reader.next()) {
                 if (reader.comparePathTo(wanted) >= 0) return Optional.of(reader.entry());
@@ -207,26 +223,6 @@ public final class TreeIndex implements AutoCloseable {
         file.close();
     }
 
-    private void validateEntries() throws IOException {
-        IndexReader reader = new IndexReader(file, header, Position.START, STREAM_BUFFER_BYTES, null);
-        long textBytes = 0;
-        long fileBytes = 0;
-        while (reader.next()) {
-            fileBytes += reader.sizeBytes();
-            textBytes += reader.textBytes();
-            if (textBytes > TreeLimits.MAX_TOTAL_PATH_BYTES) {
-                throw new InvalidIndexException(
-                        "its paths have more than " + TreeLimits.MAX_TOTAL_PATH_BYTES + " bytes together");
-            }
-            checkpoints.offer(reader);
-            if (!reader.isPackOpen()) packEnds.set(reader.entriesRead() - 1);
-        }
-        if (reader.indexOffset() != file.sizeBytes()) throw new InvalidIndexException("bytes follow its last entry");
-        requireEqual("number of files", header.fileCount(), reader.filesRead());
-        requireEqual("total file size", header.totalFileBytes(), fileBytes);
-        requireEqual("body size", header.body().sizeBytes(), reader.bodyEnd());
-    }
-
     private void validateSingleFile() throws IOException {
         if (header.entryCount() != 1 || header.fileCount() != 1) {
             throw new InvalidIndexException("it is marked as a single file, but does not list exactly one file");
@@ -235,18 +231,11 @@ public final class TreeIndex implements AutoCloseable {
         if (!only.content().equals(header.body())) throw InvalidIndexException.wrongFileId(only);
     }
 
-    private static void requireEqual(String field, long inHeader, long inEntries) throws InvalidIndexException {
-        if (inHeader != inEntries) {
-            throw new InvalidIndexException(
-                    "the " + field + " is " + inHeader + " in its header, but " + inEntries + " by its entries");
-        }
-    }
-
     private IndexReader streamReader() {
-        return new IndexReader(file, header, Position.START, STREAM_BUFFER_BYTES, packEnds);
+        return new IndexReader(file, header, Position.START, STREAM_BUFFER_BYTES, outline.packEnds());
     }
 
     private IndexReader lookupReader(Position start) {
-        return new IndexReader(file, header, start, LOOKUP_BUFFER_BYTES, packEnds);
+        return new IndexReader(file, header, start, LOOKUP_BUFFER_BYTES, outline.packEnds());
     }
 }

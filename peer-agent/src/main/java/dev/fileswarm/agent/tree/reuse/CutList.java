@@ -41,8 +41,8 @@ public final class CutList {
             if (!Arrays.equals(in.readNBytes(HEADER.length), HEADER))
                 throw new IOException("unknown format of " + list);
             long position = HEADER.length;
-            for (TreeEntry.File file : index.files()) {
-                for (long offset = 0; file.isLarge() && offset < file.sizeBytes(); position += PIECE_BYTES) {
+            for (TreeEntry.File file : index.largeFiles()) {
+                for (long offset = 0; offset < file.sizeBytes(); position += PIECE_BYTES) {
                     int length = in.readUnsignedShort() + 1;
                     if (offset + length > file.sizeBytes()) throw new IOException(list + " does not fit its index");
                     visitor.piece(file, offset, length, in.readLong(), position);

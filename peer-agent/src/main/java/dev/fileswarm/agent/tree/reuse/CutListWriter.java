@@ -67,7 +67,7 @@ public final class CutListWriter {
             throws IOException, InterruptedException {
         try (TreeIndex index = TreeIndex.open(metadata.index())) {
             long largeBytes = 0;
-            for (TreeEntry.File file : index.files()) largeBytes += file.isLarge() ? file.sizeBytes() : 0;
+            for (TreeEntry.File file : index.largeFiles()) largeBytes += file.sizeBytes();
             if (largeBytes == 0) return Optional.empty();
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(metadata.cuts()))) {
                 new CutListWriter(out, new ProgressCounter(largeBytes, progress)).write(index, root, previous);
@@ -80,8 +80,7 @@ public final class CutListWriter {
             throws IOException, InterruptedException {
         Map<ContentId, Records> known = previous == null ? Map.of() : recordsOf(previous);
         out.write(CutList.HEADER);
-        for (TreeEntry.File file : index.files()) {
-            if (!file.isLarge()) continue;
+        for (TreeEntry.File file : index.largeFiles()) {
             Records records = known.get(file.content());
             if (previous != null && records != null) {
                 add((_, to) -> copy(previous.cuts(), records, to));

@@ -37,6 +37,9 @@ public final class ReuseSearch {
     private final HashProgress progress;
     private final Locations equalFiles;
 
+    /** Sorted; null until a search needs it. */
+    private long @Nullable [] missingSizes;
+
     /** Files that may share pieces with a changed file. */
     private final Set<Path> candidates = new LinkedHashSet<>();
 
@@ -61,11 +64,18 @@ public final class ReuseSearch {
         return missing.filesOf(index).filter(file -> file.sizeBytes() > 0);
     }
 
+    private boolean isMissingSize(long sizeBytes) {
+        if (missingSizes == null)
+            missingSizes =
+                    missingFiles().mapToLong(TreeEntry.File::sizeBytes).sorted().toArray();
+        return Arrays.binarySearch(missingSizes, sizeBytes) >= 0;
+    }
+
     /** Finds equal files in a held tree, which must stay open as long as the map is used. */
     public void findEqualFilesIn(HeldTree tree) {
         heldTrees.add(tree);
         if (equalFiles.isComplete()) return;
-        for (TreeEntry.File file : tree.index().files()) {
+        for (TreeEntry.File file : tree.index().filesOfSize(this::isMissingSize)) {
             long key = Locations.keyOf(file.content());
 
             if (equalFiles.lacks(key) && tree.findUnchanged(file).isPresent())
@@ -75,8 +85,7 @@ public final class ReuseSearch {
 
     /** Adds the large files of another version that this version does not have under the same path. */
     public void addChangedFilesOf(HeldTree version) {
-        for (TreeEntry.File file : version.index().files()) {
-            if (file.sizeBytes() < UpdatePlan.MIN_REUSED_BYTES) continue;
+        for (TreeEntry.File file : version.index().filesOfSize(size -> size >= UpdatePlan.MIN_REUSED_BYTES)) {
             boolean isUnchanged = index.find(file.path()).orElse(null) instanceof TreeEntry.File now
                     && now.content().equals(file.content());
             if (!isUnchanged) version.findUnchanged(file).ifPresent(candidates::add);
@@ -89,13 +98,11 @@ public final class ReuseSearch {
 
     /** Searches files and folders of which nothing is known. Only files of a wanted size are hashed. */
     public void searchPaths(List<Path> paths) throws IOException, InterruptedException {
-        if (paths.isEmpty()) return;
-        long[] sizes =
-                missingFiles().mapToLong(TreeEntry.File::sizeBytes).sorted().toArray();
+
         for (Path path : paths) {
             for (Path file : filesBelow(path)) {
                 long sizeBytes = file.toFile().length();
-                boolean isEqual = Arrays.binarySearch(sizes, sizeBytes) >= 0 && offerByHash(file);
+                boolean isEqual = isMissingSize(sizeBytes) && offerByHash(file);
                 if (!isEqual && sizeBytes >= UpdatePlan.MIN_REUSED_BYTES) candidates.add(file);
             }
         }

@@ -24,7 +24,9 @@ final class SnapshotAdvice {
         try (TreeIndex before = TreeIndex.open(previous.index());
                 TreeIndex after = TreeIndex.open(next.index())) {
             return StreamSupport.stream(
-                            EntryPair.of(before.entries(), after.entries()).spliterator(), false)
+                            EntryPair.of(before.largeFiles(), after.largeFiles())
+                                    .spliterator(),
+                            false)
                     .filter(SnapshotAdvice::isOverwrittenWeights)
                     .findFirst()
                     .map(
@@ -38,7 +40,6 @@ final class SnapshotAdvice {
     private static boolean isOverwrittenWeights(EntryPair pair) {
         return pair.former() instanceof TreeEntry.File former
                 && pair.next() instanceof TreeEntry.File next
-                && next.isLarge()
                 && !next.content().equals(former.content())
                 && WEIGHTS.stream().anyMatch(next.path()::endsWith);
     }
