@@ -23,4 +23,9 @@ public record TreeMetadata(Path folder) {
     public Path identities() {
         return folder.resolve("identities");
     }
+
+    /** One bit for each file in which a push has found no private key. Only a cache: it may be absent, and is not synced. */
+    public Path keyless() {
+        return folder.resolve("keyless");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tree.scan;
 
+import dev.fileswarm.agent.tree.FileIdentity;
 import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.io.IOException;
@@ -30,13 +31,29 @@ public final class LikelySecrets {
     private static final int PROBE_BYTES = 16 * 1024;
 
     /** Keeps the scan of a million unchanged small files from opening each. Files with a PEM suffix are always probed. */
-    private static final int MAX_PROBED_FILES = 10_000;
+    static final int MAX_PROBED_FILES = 10_000;
 
     private static final int READ_BY_GROUP_OR_OTHERS = 0b000_100_100;
 
+    private enum Verdict {
+        CREDENTIAL,
+        KEYLESS,
+        NOT_SEARCHED
+    }
+
+    private final Set<FileIdentity> keyless;
     private PathSample credentials = PathSample.NONE;
     private PathSample restricted = PathSample.NONE;
     private int probedFiles;
+
+    public LikelySecrets() {
+        this(Set.of());
+    }
+
+    /** @param keyless files that need not be read, since an earlier search has found no key in them */
+    LikelySecrets(Set<FileIdentity> keyless) {
+        this.keyless = keyless;
+    }
 
     /** The files that look like credentials by their name or content. */
     public PathSample credentials() {
@@ -58,24 +75,28 @@ public final class LikelySecrets {
         }
     }
 
-    void examine(String path, Path location, FileStatus status, FileStatus parent) throws ScanException {
+    /** Returns whether the entry is a file whose text has been searched, and has no key. */
+    boolean examine(String path, Path location, FileStatus status, FileStatus parent) throws ScanException {
         boolean isTighter = (parent.mode() & ~status.mode() & READ_BY_GROUP_OR_OTHERS) != 0;
-        long sizeBytes = status.identity().sizeBytes();
-        if (status.kind() == FileStatus.Kind.FOLDER) {
-            if (isTighter && !path.equals("lost+found")) restricted = restricted.plus(path + "/");
-        } else if (status.kind() == FileStatus.Kind.FILE && sizeBytes > 0) {
-            if (isCredential(path, location, sizeBytes)) credentials = credentials.plus(path);
-            else if (isTighter) restricted = restricted.plus(path);
-        }
+        if (status.kind() == FileStatus.Kind.FOLDER && isTighter && !path.equals("lost+found"))
+            restricted = restricted.plus(path + "/");
+        if (status.kind() != FileStatus.Kind.FILE || status.identity().sizeBytes() == 0) return false;
+        Verdict verdict = judge(path, location, status.identity());
+        if (verdict == Verdict.CREDENTIAL) credentials = credentials.plus(path);
+        else if (isTighter) restricted = restricted.plus(path);
+        return verdict == Verdict.KEYLESS;
     }
 
-    private boolean isCredential(String path, Path location, long sizeBytes) throws ScanException {
+    private Verdict judge(String path, Path location, FileIdentity identity) throws ScanException {
         String name = TreePaths.name(path);
-        if (NAMES.contains(name) || endsWithAny(name, KEY_STORE_SUFFIXES) || endsWithAny(path, PATHS)) return true;
-        if (name.startsWith(".env.")) return !endsWithAny(name, TEMPLATE_SUFFIXES);
-        boolean isProbed =
-                endsWithAny(name, PEM_SUFFIXES) || (sizeBytes <= PROBE_BYTES && probedFiles++ < MAX_PROBED_FILES);
-        return isProbed && holdsPrivateKey(location);
+        if (NAMES.contains(name) || endsWithAny(name, KEY_STORE_SUFFIXES) || endsWithAny(path, PATHS))
+            return Verdict.CREDENTIAL;
+        if (name.startsWith(".env."))
+            return endsWithAny(name, TEMPLATE_SUFFIXES) ? Verdict.NOT_SEARCHED : Verdict.CREDENTIAL;
+        boolean isProbed = endsWithAny(name, PEM_SUFFIXES)
+                || (identity.sizeBytes() <= PROBE_BYTES && probedFiles++ < MAX_PROBED_FILES);
+        if (!isProbed) return Verdict.NOT_SEARCHED;
+        return !keyless.contains(identity) && holdsPrivateKey(location) ? Verdict.CREDENTIAL : Verdict.KEYLESS;
     }
 
     private static boolean endsWithAny(String text, List<String> suffixes) {

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -36,23 +37,32 @@ final class Listing implements FolderWalk.Visitor {
     private final FileIdentityTable identities;
     private final TimestampGuard timestamps = new TimestampGuard();
     private final Map<LeftOutReason, PathSample> leftOut = new EnumMap<>(LeftOutReason.class);
-    private final LikelySecrets secrets = new LikelySecrets();
+    private final LikelySecrets secrets;
+    private final BitSet keyless = new BitSet();
     /** The folders that lead to the current entry, outermost first. */
     private final List<FileStatus> parents = new ArrayList<>();
 
     private int entryCount;
     private int linkCount;
+    private int lastFileNumber;
     private long totalPathBytes;
 
-    private Listing(Source source, ScanOptions options, IndexWriter draft, FileIdentityTable identities) {
+    private Listing(
+            Source source,
+            ScanOptions options,
+            IndexWriter draft,
+            FileIdentityTable identities,
+            LikelySecrets secrets) {
         this.source = source;
         this.options = options;
         this.draft = draft;
         this.identities = identities;
+        this.secrets = secrets;
     }
 
     /** Lists the source into a draft, and records the identity of every file. */
-    static Listing write(Source source, ScanOptions options, Path draftFile, FileIdentityTable identities)
+    static Listing write(
+            Source source, ScanOptions options, Path draftFile, FileIdentityTable identities, LikelySecrets secrets)
             throws IOException, InterruptedException {
         if (source.status().kind() == FileStatus.Kind.SPECIAL) {
             throw ScanException.notShareable(source.root(), "it is a socket, a device or a pipe");
@@ -61,7 +71,7 @@ final class Listing implements FolderWalk.Visitor {
             throw ScanException.notShareable(source.root(), "it is one of Fileswarm's own files");
         }
         try (IndexWriter draft = new IndexWriter(draftFile, !source.isFolder())) {
-            Listing listing = new Listing(source, options, draft, identities);
+            Listing listing = new Listing(source, options, draft, identities, secrets);
             if (source.isFolder()) {
                 listing.parents.add(source.status());
                 FolderWalk.walk(source, options, listing);
@@ -76,6 +86,11 @@ final class Listing implements FolderWalk.Visitor {
 
     TimestampGuard timestamps() {
         return timestamps;
+    }
+
+    /** See {@link dev.fileswarm.agent.tree.TreeMetadata#keyless}. */
+    BitSet keyless() {
+        return keyless;
     }
 
     /** Checks the links of the finished draft, and sums it up. */
@@ -115,9 +130,10 @@ final class Listing implements FolderWalk.Visitor {
             case LINK -> addLink(path, location);
             case SPECIAL -> throw new IllegalArgumentException("a tree cannot hold " + location);
         }
-        int depth = 1 + (int) path.chars().filter(c -> c == '/').count();
+        int depth = 1;
+        for (int at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1)) depth++;
         parents.subList(depth, parents.size()).clear();
-        secrets.examine(path, location, status, parents.getLast());
+        if (secrets.examine(path, location, status, parents.getLast())) keyless.set(lastFileNumber);
         if (status.kind() == FileStatus.Kind.FOLDER) parents.add(status);
     }
 
@@ -143,7 +159,8 @@ final class Listing implements FolderWalk.Visitor {
         if (sizeBytes > ChunkLayout.MAX_SIZE_BYTES - ChunkLayout.BLOCK_BYTES - draft.bodySizeBytes()) {
             throw ScanException.overLimit(location, "the tree would exceed 8 PiB");
         }
-        identities.put(draft.addFile(path, status.isExecutable(), sizeBytes, PLACEHOLDER), status.identity());
+        lastFileNumber = draft.addFile(path, status.isExecutable(), sizeBytes, PLACEHOLDER);
+        identities.put(lastFileNumber, status.identity());
         timestamps.note(status.identity());
     }
 

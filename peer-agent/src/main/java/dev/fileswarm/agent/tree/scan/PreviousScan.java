@@ -10,8 +10,12 @@ import dev.fileswarm.agent.tree.TreeMetadata;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,13 +27,15 @@ final class PreviousScan implements Closeable {
     private final TreeIndex index;
     private final BlockHashFile blockHashes;
     private final FileIdentityTable identities;
+    private final BitSet keyless;
     private final Iterator<Segment> segments;
     private @Nullable Segment current;
 
-    private PreviousScan(TreeIndex index, BlockHashFile blockHashes, FileIdentityTable identities) {
+    private PreviousScan(TreeIndex index, BlockHashFile blockHashes, FileIdentityTable identities, BitSet keyless) {
         this.index = index;
         this.blockHashes = blockHashes;
         this.identities = identities;
+        this.keyless = keyless;
         this.segments = index.segments().iterator();
     }
 
@@ -45,7 +51,10 @@ final class PreviousScan implements Closeable {
                     .equals(index.body().root())) {
                 throw new IOException("its block hashes do not match its index");
             }
-            return new PreviousScan(index, blockHashes, FileIdentityTable.openReadOnly(metadata.identities()));
+            BitSet keyless = Files.exists(metadata.keyless())
+                    ? BitSet.valueOf(Files.readAllBytes(metadata.keyless()))
+                    : new BitSet();
+            return new PreviousScan(index, blockHashes, FileIdentityTable.openReadOnly(metadata.identities()), keyless);
         } catch (IOException e) {
             log.info("reading all files, since the scan in {} is unusable: {}", metadata.folder(), e.toString());
             if (index != null) index.close();
@@ -56,6 +65,14 @@ final class PreviousScan implements Closeable {
 
     BlockHashFile blockHashes() {
         return blockHashes;
+    }
+
+    /** The files in which that scan found no private key. */
+    Set<FileIdentity> keylessFiles() throws IOException {
+        Set<FileIdentity> files = new HashSet<>();
+        for (int number : keyless.stream().limit(LikelySecrets.MAX_PROBED_FILES).toArray())
+            identities.get(number).ifPresent(files::add);
+        return files;
     }
 
     /** The earlier segment with the same files, all unchanged. Segments must be asked for in order, by one thread at a time. */

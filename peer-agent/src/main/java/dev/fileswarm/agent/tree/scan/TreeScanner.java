@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +91,7 @@ public final class TreeScanner {
 
     private ScanSummary list(Consumer<ListedEntry> entries) throws IOException, InterruptedException {
         try (FileIdentityTable identities = FileIdentityTable.open(into.identities())) {
-            Listing listing = Listing.write(source, options, draftFile, identities);
+            Listing listing = Listing.write(source, options, draftFile, identities, new LikelySecrets());
             try (TreeIndex draft = TreeIndex.open(draftFile)) {
                 ScanSummary summary = listing.review(draft);
                 for (TreeEntry entry : draft.entries()) entries.accept(ListedEntry.of(entry));
@@ -104,7 +105,9 @@ public final class TreeScanner {
         try (FileIdentityTable identities = FileIdentityTable.open(into.identities());
                 BlockHashFile blockHashes = BlockHashFile.open(into.blockHashes());
                 BlockHashFile fileRoots = BlockHashFile.open(fileRootsFile)) {
-            Listing listing = Listing.write(source, options, draftFile, identities);
+            LikelySecrets secrets = new LikelySecrets(previous == null ? Set.of() : previous.keylessFiles());
+            Listing listing = Listing.write(source, options, draftFile, identities, secrets);
+            Files.write(into.keyless(), listing.keyless().toByteArray());
             try (TreeIndex draft = TreeIndex.open(draftFile)) {
                 ScanSummary summary = listing.review(draft);
                 Thread.sleep(listing.timestamps().delay(Instant.now()));
@@ -151,5 +154,6 @@ public final class TreeScanner {
         Files.deleteIfExists(into.index());
         Files.deleteIfExists(into.blockHashes());
         Files.deleteIfExists(into.identities());
+        Files.deleteIfExists(into.keyless());
     }
 }

@@ -69,6 +69,31 @@ class RescanTest extends ScanFixture {
         assertThat(aloneAgain.bytesRead()).isEqualTo(100);
     }
 
+    @Test
+    void a_key_is_reported_by_every_scan_also_in_a_file_that_had_none() throws Exception {
+        new TestTree()
+                .file("b", "AGE-SECRET-KEY-1")
+                .file("c", "sixteen letters.")
+                .writeFolder(source);
+        scan();
+        Files.writeString(source.resolve("a"), "shifts the file numbers");
+        assertThat(scan().summary().likelySecrets().paths()).containsExactly("b");
+
+        Files.writeString(source.resolve("c"), "AGE-SECRET-KEY-1");
+        assertThat(scan().summary().likelySecrets().paths()).containsExactly("b", "c");
+    }
+
+    @Test
+    void a_file_that_is_recorded_as_keyless_is_searched_again_only_with_rehash() throws Exception {
+        new TestTree().file("a", "AGE-SECRET-KEY-1").file("b", "text").writeFolder(source);
+        scan();
+        assertThat(latest.keyless()).hasBinaryContent(new byte[] {0b10});
+        Files.write(latest.keyless(), new byte[] {0b11});
+
+        assertThat(scan().summary().likelySecrets().paths()).isEmpty();
+        assertThat(scan(REHASH).summary().likelySecrets().paths()).containsExactly("a");
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void after_random_edits_a_rescan_equals_a_full_scan(long seed) throws Exception {

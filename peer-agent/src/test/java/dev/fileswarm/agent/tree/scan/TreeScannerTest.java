@@ -46,7 +46,8 @@ class TreeScannerTest extends ScanFixture {
         assertThat(result.body()).isEqualTo(tree.body());
         assertThat(result.bytesRead()).isEqualTo(result.summary().totalFileBytes());
         assertThat(latest.blockHashes()).hasSameBinaryContentAs(expected.blockHashes());
-        assertThat(TestTree.describe(latest.folder())).containsOnlyKeys("index", "block-hashes", "identities");
+        assertThat(TestTree.describe(latest.folder()))
+                .containsOnlyKeys("index", "block-hashes", "identities", "keyless");
         try (TreeIndex index = TreeIndex.open(latest.index());
                 FileIdentityTable identities = FileIdentityTable.openReadOnly(latest.identities())) {
             for (TreeEntry.File file : index.files()) {
