@@ -104,6 +104,11 @@ final class Download {
         needsManifest = true;
     }
 
+    /** Asks the tracker only if the owners that are about to be linked fail, or take long. */
+    void tryOwnersFirst(long nowNanos) {
+        sources.findPause().postpone(nowNanos);
+    }
+
     DownloadState state() {
         return state;
     }
@@ -302,8 +307,17 @@ final class Download {
         state = next;
     }
 
+    private static boolean isSetback(DownloadEvent.OfPeer event) {
+        return switch (event) {
+            case DownloadEvent.Holds holds -> !holds.chunks().isComplete();
+            case DownloadEvent.Busy _, DownloadEvent.Refused _, DownloadEvent.Gone _ -> true;
+            default -> false;
+        };
+    }
+
     private void onPeer(DownloadEvent.OfPeer event, long nowNanos) {
         PeerName peer = event.peer();
+        if (isSetback(event)) sources.findPause().endPostponement(nowNanos);
         switch (event) {
             case DownloadEvent.Linked newcomer
             when state == DownloadState.FINISHING -> {} // nothing is wanted of it any more
@@ -316,7 +330,9 @@ final class Download {
             case DownloadEvent.HoldsMore more -> peers.holdsMore(peer, more.chunks(), nowNanos);
             case DownloadEvent.Suggested suggested -> {
                 // A super-seeder suggests any chunk, so a download of chosen chunks would mostly wait for it.
-                if (plan.wanted().isComplete()) selection.suggested(peer, suggested.chunks(), nowNanos);
+                // A download that has not asked the tracker knows no peer from which it could get the others.
+                if (plan.wanted().isComplete() && !sources.findPause().isPostponed())
+                    selection.suggested(peer, suggested.chunks(), nowNanos);
             }
             case DownloadEvent.Writing writing -> selection.showedLife(peer, nowNanos);
             case DownloadEvent.BlocksCame blocks -> onBlocks(blocks, nowNanos);

@@ -24,6 +24,10 @@ final class FindPause {
     /** The tracker names whoever asked within 30 s, so two who wait still find each other. */
     private static final long WHILE_QUIET_NANOS = 25 * SECOND;
 
+    /** How long a linked owner has to deliver a small download. */
+    private static final long POSTPONED_NANOS = SECOND / 2;
+
+    private boolean isPostponed;
     private boolean isAsking;
     private boolean isSettled;
     private long nextNanos;
@@ -36,10 +40,25 @@ final class FindPause {
         this.lastChangeNanos = nowNanos;
     }
 
+    /** Delays the first query. */
+    void postpone(long nowNanos) {
+        isPostponed = true;
+        nextNanos = nowNanos + POSTPONED_NANOS;
+    }
+
+    boolean isPostponed() {
+        return isPostponed;
+    }
+
+    void endPostponement(long nowNanos) {
+        if (isPostponed) nextNanos = nowNanos;
+    }
+
     /** Whether to ask now; if so, that counts as done. */
     boolean ask(long nowNanos) {
         if (isAsking || nextNanos - nowNanos > 0) return false;
         isAsking = true;
+        isPostponed = false;
         return true;
     }
 

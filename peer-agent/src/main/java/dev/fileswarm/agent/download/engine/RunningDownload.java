@@ -4,6 +4,7 @@ import dev.fileswarm.agent.diagnosis.Measurements;
 import dev.fileswarm.agent.hash.BlockHasher;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
+import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.store.Accepted;
@@ -59,6 +60,9 @@ public final class RunningDownload {
     private static final long PROGRESS_NANOS = 250_000_000L;
     private static final long MEASURE_LIMIT_SECONDS = 5;
 
+    /** An owner sends this much sooner than other sources are found and dialled. */
+    private static final long SMALL_BYTES = 256 << 10;
+
     private final DownloadPlan plan;
     private final PartFile part;
     private final DownloadTarget target;
@@ -107,6 +111,23 @@ public final class RunningDownload {
         this.gauges = new Gauges(part, clock.nanos());
     }
 
+    /** Linked peers that offer the content need not be found first. */
+    private void meetOwners(SourceFinder finder) {
+        List<RemotePeer> owners = finder.atHand(plan.content());
+        if (!owners.isEmpty() && !finder.hasSite() && isSmall()) download.tryOwnersFirst(clock.nanos());
+        for (RemotePeer owner : owners) {
+            met(owner);
+            post(new DownloadEvent.Offers(owner.name()));
+        }
+    }
+
+    /** A user who has split a file into chunks of their own choice wants it to come from several peers. */
+    private boolean isSmall() {
+        if (target instanceof DownloadTarget.OnDemand || plan.content().layout().kind() != ChunkLayout.Kind.STANDARD)
+            return false;
+        return plan.wanted().isEmpty() || plan.content().sizeBytes() - part.receivedBytes() <= SMALL_BYTES;
+    }
+
     /**
      * Starts a download.
      *
@@ -121,6 +142,7 @@ public final class RunningDownload {
             DownloadListener listener,
             Clock clock) {
         RunningDownload running = new RunningDownload(plan, part, target, finder, dialer, listener, clock);
+        if (plan.onlyFrom().isEmpty()) running.meetOwners(finder);
         Thread.ofVirtual()
                 .name("fileswarm-download-" + plan.content().shortForm())
                 .start(running::own);
@@ -176,12 +198,6 @@ public final class RunningDownload {
     public void met(RemotePeer peer) {
         if (plan.onlyFrom().isPresent() && !plan.onlyFrom().get().equals(peer.name())) return;
         post(() -> linked(peer.name(), peer));
-    }
-
-    /** A linked peer offers the content: it need not be found first. */
-    public void metOwner(RemotePeer peer) {
-        met(peer);
-        post(new DownloadEvent.Offers(peer.name()));
     }
 
     /** Ends it, keeping what came, unless the file is getting its name already. */

@@ -287,6 +287,10 @@ final class Sources {
         return (int) Math.min(dialPace.atOnce(nowNanos) - diallingCount, places - linked.size() - diallingCount);
     }
 
+    FindPause findPause() {
+        return findPause;
+    }
+
     /** The first chunk is here. */
     void holdsFirst(long nowNanos) {
         findPause.holdsFirst(nowNanos);

@@ -90,7 +90,7 @@ public final class Transfers {
                     RunningDownload.start(plan.within(line), part, target, sources, dialer, reporter, Clock.system());
             queue.started(engine);
             job.engineStarted(engine);
-            if (isFromAnyPeer) sources.atHand(plan.content()).forEach(engine::metOwner);
+
             DownloadSummary summary = awaitEnd(engine, plan.content(), reporter);
             return switch (summary.end()) {
                 case DownloadEnd.Failed failed ->

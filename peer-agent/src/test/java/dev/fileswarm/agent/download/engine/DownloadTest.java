@@ -61,6 +61,42 @@ class DownloadTest {
         assertThat(fresh.act(0)).anyMatch(DownloadAction.AskChunkHashes.class::isInstance);
     }
 
+    @Test
+    void a_download_that_tries_its_owner_first_asks_the_tracker_only_after_a_while() {
+        Download small = tryingOwnerFirst();
+        small.on(new DownloadEvent.Holds(ANN, ChunkSet.all(1)), 0);
+        small.on(new DownloadEvent.Suggested(ANN, List.of()), 0);
+
+        assertThat(small.act(0))
+                .anyMatch(DownloadAction.AskBlocks.class::isInstance)
+                .noneMatch(DownloadAction.FindSources.class::isInstance);
+        assertThat(small.act(500_000_000)).anyMatch(DownloadAction.FindSources.class::isInstance);
+    }
+
+    @Test
+    void the_tracker_is_asked_at_once_when_the_owner_fails() {
+        for (DownloadEvent setback : List.of(
+                new DownloadEvent.Holds(ANN, ChunkSet.none(1)),
+                new DownloadEvent.Refused(ANN, 0, RefuseReason.UNKNOWN_CONTENT, ""),
+                new DownloadEvent.Gone(ANN, CloseReason.LOST, ""))) {
+            Download small = tryingOwnerFirst();
+            small.on(setback, 0);
+
+            assertThat(small.act(0)).anyMatch(DownloadAction.FindSources.class::isInstance);
+        }
+    }
+
+    private Download tryingOwnerFirst() {
+        Download small = new Download(
+                DownloadPlan.whole(content, 1),
+                ChunkSet.none(1),
+                Manifests.fromIdAlone(content).orElseThrow(),
+                0);
+        small.tryOwnersFirst(0);
+        small.on(new DownloadEvent.Linked(ANN), 0);
+        return small;
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void only_a_download_of_the_whole_content_waits_for_a_super_seeders_suggestions(boolean isWhole) {
