@@ -74,13 +74,15 @@ final class FollowerStatus {
     /** Sets the goal, or clears it if the tag does not exist. */
     synchronized void assign(@Nullable Goal next) {
         if (refused == null && Objects.equals(next, goal)) return;
+        // The tracker counts a subscriber as waiting until it has reported on a move.
+        boolean isNewMove = next != null && goal != null && next.counter() > goal.counter();
         refused = null;
         if (next == null || goal == null || !next.isSameTry(goal)) progress = SubscriberProgress.waiting(null);
         if (next == null || goal == null || next.counter() != goal.counter()) importedBytes = 0;
         goal = next;
         isNew = true;
         goalChanged();
-        onChange.run();
+        if (!isNewMove) onChange.run();
     }
 
     /** Makes the follower take up its goal again. Until then it does not count as live. */
@@ -178,8 +180,11 @@ final class FollowerStatus {
     @GuardedBy("this")
     private void set(SubscriberProgress next) {
         boolean isOtherState = next.state() != progress.state();
+        // The start of a download can wait for the next periodic report, before which a small update is live.
+        boolean isStart = progress.equals(SubscriberProgress.waiting(null))
+                && next.state() == SubscriberProgress.State.DOWNLOADING;
         progress = next;
-        if (isOtherState) onChange.run();
+        if (isOtherState && !isStart) onChange.run();
     }
 
     synchronized Snapshot snapshot() {

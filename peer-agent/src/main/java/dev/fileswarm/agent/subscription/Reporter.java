@@ -18,7 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** Tells the tracker how the followers stand: a change of state at once, and progress once a second. Thread-safe. */
+/** Tells the tracker how the followers stand: the start and progress of a download once a second, and other changes at once. Thread-safe. */
 final class Reporter {
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
 
