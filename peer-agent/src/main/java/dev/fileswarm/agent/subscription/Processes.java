@@ -43,14 +43,16 @@ final class Processes {
     }
 
     private static boolean uses(ProcessHandle process, Path folder) {
+        String commandLine = read(process, "cmdline");
+        if (commandLine.isEmpty()) return false; // a kernel thread or a zombie
         Stream<Path> descriptors = Stream.ofNullable(
                         entry(process, "fd").toFile().listFiles())
                 .flatMap(Stream::of)
                 .map(File::toPath);
         return Stream.concat(Stream.of(entry(process, "cwd"), entry(process, "exe")), descriptors)
                         .anyMatch(link -> leadsInto(link, folder))
-                || Stream.of("cmdline", "maps")
-                        .anyMatch(name -> read(process, name).contains(folder + "/"));
+                || commandLine.contains(folder + "/")
+                || read(process, "maps").contains(folder + "/");
     }
 
     private static boolean leadsInto(Path link, Path folder) {
