@@ -32,8 +32,9 @@ final class BlockEncoder {
     /** Encodes blocks for a peer that reads in this scope. A base outside the scope counts as not held. */
     Encoded encode(ServeJob.OfBlocks job, Blocks blocks, Scope scope) throws InterruptedException {
         Encoded raw = new Encoded(blocks, blocks.data().remaining());
-        if (!compression.shouldEncode(blocks, job.asked().base().isPresent())) return raw;
-        return delta(job, blocks, scope)
+        Optional<ContentSource> base = job.asked().base().flatMap(named -> uploads.source(named.content(), scope));
+        if (!compression.shouldEncode(blocks, base.isPresent())) return raw;
+        return delta(job, blocks, base)
                 .map(frame -> new Encoded(frame, frame.data().remaining()))
                 .or(() -> compression
                         .compress(blocks)
@@ -42,8 +43,8 @@ final class BlockEncoder {
     }
 
     /** Takes a read permit, which bounds the memory and the processors that all links together use for deltas. */
-    private Optional<DeltaBlocks> delta(ServeJob.OfBlocks job, Blocks blocks, Scope scope) throws InterruptedException {
-        Optional<ContentSource> base = job.asked().base().flatMap(named -> uploads.source(named.content(), scope));
+    private Optional<DeltaBlocks> delta(ServeJob.OfBlocks job, Blocks blocks, Optional<ContentSource> base)
+            throws InterruptedException {
         if (base.isEmpty() || !uploads.gate().beginRead(job)) return Optional.empty();
         try {
             return compression.timed(() -> encodeAgainst(base.get(), job.asked(), blocks));
