@@ -2,14 +2,9 @@ package dev.fileswarm.agent.tree;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The result of one {@code stat} call.
@@ -33,17 +28,17 @@ public record FileStatus(Kind kind, int mode, long device, FileIdentity identity
     }
 
     public static FileStatus of(Path path, LinkOption... options) throws IOException {
-        Map<String, Object> stat = Files.readAttributes(path, "unix:mode,dev,ino,size,lastModifiedTime,ctime", options);
-        int mode = (int) number(stat, "mode");
+        return Stat.read(path, options);
+    }
+
+    static FileStatus of(int mode, long device, FileIdentity identity) {
         Kind kind = switch (mode & S_IFMT) {
             case S_IFDIR -> Kind.FOLDER;
             case S_IFREG -> Kind.FILE;
             case S_IFLNK -> Kind.LINK;
             default -> Kind.SPECIAL;
         };
-        FileIdentity identity = new FileIdentity(
-                number(stat, "size"), nanos(stat, "lastModifiedTime"), nanos(stat, "ctime"), number(stat, "ino"));
-        return new FileStatus(kind, mode, number(stat, "dev"), identity);
+        return new FileStatus(kind, mode, device, identity);
     }
 
     /** Follows no link at the end of the path. Empty if the path is missing or cannot be examined. */
@@ -63,13 +58,5 @@ public record FileStatus(Kind kind, int mode, long device, FileIdentity identity
     /** Whether both describe the same inode. */
     public boolean isSameFile(FileStatus other) {
         return device == other.device && identity.inode() == other.identity.inode();
-    }
-
-    private static long number(Map<String, Object> stat, String name) {
-        return ((Number) Objects.requireNonNull(stat.get(name))).longValue();
-    }
-
-    private static long nanos(Map<String, Object> stat, String name) {
-        return ((FileTime) Objects.requireNonNull(stat.get(name))).to(TimeUnit.NANOSECONDS);
     }
 }
