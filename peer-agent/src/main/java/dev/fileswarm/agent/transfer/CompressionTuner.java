@@ -39,9 +39,16 @@ final class CompressionTuner {
     /** What all links together have spent so far: time on compressing, and bytes on the wire. */
     record Totals(long busyNanos, long wireBytes) {}
 
+    /** What the current window is for. A pause leads to {@link #FIRST}, and the end of a window to one of the others. */
+    private enum Window {
+        FIRST,
+        /** Tries the way that is not in use. */
+        TRIAL,
+        STEADY
+    }
+
     private boolean compresses = true;
-    private boolean isTrial;
-    private boolean isFirstWindow;
+    private Window window = Window.STEADY;
     private long pausesInRow;
     private long bytesSinceTrial;
 
@@ -94,8 +101,7 @@ final class CompressionTuner {
         boolean hasRawWon = rawBytesPerNano > 0 && !isCompressionFaster();
         pausesInRow++;
         compresses = !hasRawWon || pausesInRow > MAX_RAW_PAUSES;
-        isTrial = false;
-        isFirstWindow = true;
+        window = Window.FIRST;
         bytesSinceTrial = 0;
         nextTrialNanos = compresses ? nowNanos : nowNanos + TRIAL_INTERVAL_NANOS;
         if (rawBytesPerNano > 0) nextTrialWireBytes = 0; // a pause does not make a slow line fast
@@ -110,12 +116,12 @@ final class CompressionTuner {
 
     /** The first window of a transfer ends early, since a fast link loses most of its time. */
     private boolean isFirstTrialDue(long elapsedNanos) {
-        return isFirstWindow && elapsedNanos >= MIN_TRIAL_NANOS && windowBytes >= MIN_BYTES_PER_TRIAL;
+        return window == Window.FIRST && elapsedNanos >= MIN_TRIAL_NANOS && windowBytes >= MIN_BYTES_PER_TRIAL;
     }
 
     private boolean isHopelessTrial(Totals totals, long elapsedNanos) {
         double otherBytesPerNano = compresses ? rawBytesPerNano : compressedBytesPerNano;
-        return isTrial
+        return window == Window.TRIAL
                 && elapsedNanos >= MIN_TRIAL_NANOS
                 && HOPELESS_FACTOR * goodput(totals, elapsedNanos) < otherBytesPerNano;
     }
@@ -127,11 +133,10 @@ final class CompressionTuner {
     }
 
     private void endWindow(double bytesPerNano, double load, long wireBytes, long nowNanos) {
-        boolean wasTrial = isTrial;
+        boolean wasTrial = window == Window.TRIAL;
         pausesInRow = 0;
         if (wasTrial) nextTrialWireBytes = wireBytes + MIN_BYTES_PER_TRIAL;
-        isFirstWindow = false;
-        isTrial = false;
+        window = Window.STEADY;
         if (compresses) compressedBytesPerNano = bytesPerNano;
         else rawBytesPerNano = bytesPerNano;
 
@@ -139,7 +144,7 @@ final class CompressionTuner {
         if (nowNanos - nextTrialNanos >= 0
                 && bytesSinceTrial >= MIN_BYTES_PER_TRIAL
                 && wireBytes >= nextTrialWireBytes) {
-            isTrial = true;
+            window = Window.TRIAL;
             bytesSinceTrial = 0;
             nextTrialNanos = nowNanos + TRIAL_INTERVAL_NANOS;
             compresses = !compresses;
