@@ -74,11 +74,10 @@ final class ChangedFiles {
         Path list = tree.cutList().orElse(null);
         if (list == null) return Set.of();
         Map<Integer, LocalFile> listed = new HashMap<>();
-        for (TreeEntry.File file : tree.index().files()) {
-            if (file.isLarge())
-                tree.findUnchanged(file)
-                        .filter(candidates::contains)
-                        .ifPresent(path -> listed.put(file.number(), new LocalFile(path)));
+        for (TreeEntry.File file : tree.index().largeFiles()) {
+            tree.findUnchanged(file)
+                    .filter(candidates::contains)
+                    .ifPresent(path -> listed.put(file.number(), new LocalFile(path)));
         }
         if (listed.isEmpty()) return Set.of();
         try {
