@@ -2,9 +2,7 @@ package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.fileswarm.tracker.shared.Sha256;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -48,12 +46,8 @@ record ReadersDocument(
     String scope() {
         String text =
                 String.join("\n", "fileswarm-scope/1", artifactId().owner().key(), name, salt);
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, SALT_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+        byte[] hash = Sha256.of(text);
+        return HexFormat.of().formatHex(hash, 0, SALT_BYTES);
     }
 
     /** Starts a new epoch if an entry is dropped. */

@@ -4,9 +4,7 @@ import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.fileswarm.tracker.shared.Sha256;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Base64;
@@ -70,11 +68,7 @@ class Outbox {
     }
 
     private static String digest(String meaning) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(meaning.getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java has no SHA-256", e);
-        }
+        byte[] hash = Sha256.of(meaning);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
     }
 }

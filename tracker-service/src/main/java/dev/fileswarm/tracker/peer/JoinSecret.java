@@ -1,8 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.fileswarm.tracker.shared.Sha256;
 import java.util.Arrays;
 
 /**
@@ -28,14 +26,6 @@ public final class JoinSecret {
     }
 
     static String withCheck(String random) {
-        return random + Text.of(Arrays.copyOf(sha256(random), CHECK_BYTES));
-    }
-
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.US_ASCII));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return random + Text.of(Arrays.copyOf(Sha256.of(random), CHECK_BYTES));
     }
 }
