@@ -13,9 +13,6 @@ public final class PeopleClient {
     /** The longest text of a message, in code points. */
     public static final int MAX_TEXT_LENGTH = 4_096;
 
-    /** Most messages acknowledged at once. */
-    public static final int MAX_ACKNOWLEDGED = 1_000;
-
     private static final JavaType MESSAGES = Json.type(Page.class, Message.class);
     private static final JavaType BROADCAST = Json.type(BroadcastAnswer.class);
     private static final JavaType BLOCK = Json.type(Block.class);

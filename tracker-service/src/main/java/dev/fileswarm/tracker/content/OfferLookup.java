@@ -43,10 +43,6 @@ public class OfferLookup {
             return key;
         }
 
-        public PeerInfo owner() {
-            return owner;
-        }
-
         /** As a reader sees it who is signed in. */
         public OfferView view(Sight sight) {
             return OfferView.of(offer, sight.see(owner), true);

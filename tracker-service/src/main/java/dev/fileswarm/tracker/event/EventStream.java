@@ -30,10 +30,6 @@ final class EventStream {
         this.waiting = new ArrayBlockingQueue<>(queue);
     }
 
-    PeerInfo member() {
-        return member;
-    }
-
     PeerName reader() {
         return member.name();
     }

@@ -107,8 +107,4 @@ class InboxStore implements StoreIndexes {
     void removeAll(String member) {
         mongo.remove(Query.query(where("to").is(member)), MessageDocument.class);
     }
-
-    long estimatedCount() {
-        return mongo.estimatedCount(MessageDocument.class);
-    }
 }

@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 
 /** A peer that announces what it holds, as it was when its request came. */
@@ -19,9 +18,5 @@ public final class Announcer {
 
     public PeerInfo info() {
         return info;
-    }
-
-    public PeerName name() {
-        return info.name();
     }
 }

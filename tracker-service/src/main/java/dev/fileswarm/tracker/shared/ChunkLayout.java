@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.shared;
 
 /**
- * Where a content of a given size is cut. Sizes and offsets are bytes.
+ * Where a content of a given size is cut. Sizes are bytes.
  *
  * <p>Three ways of cutting: the standard one, a function of the size alone; chunks of a chosen size; or a chosen number
  * of chunks that differ by one byte at most.
@@ -20,9 +20,6 @@ public sealed interface ChunkLayout {
     /** The size of the largest chunk: 0 for an empty content. */
     long chunkBytes(long sizeBytes);
 
-    /** Where chunk {@code index} starts; {@code index == chunkCount} gives the size. */
-    long offset(long sizeBytes, int index);
-
     /** What follows the size in an id; empty for the standard layout. */
     String suffix();
 
@@ -35,11 +32,6 @@ public sealed interface ChunkLayout {
         @Override
         public long chunkBytes(long sizeBytes) {
             return Math.min(sizeBytes, power(sizeBytes));
-        }
-
-        @Override
-        public long offset(long sizeBytes, int index) {
-            return Math.min(sizeBytes, index * power(sizeBytes));
         }
 
         @Override
@@ -67,11 +59,6 @@ public sealed interface ChunkLayout {
         }
 
         @Override
-        public long offset(long sizeBytes, int index) {
-            return Math.min(sizeBytes, index * bytes);
-        }
-
-        @Override
         public String suffix() {
             return "-c" + bytes;
         }
@@ -86,12 +73,6 @@ public sealed interface ChunkLayout {
         @Override
         public long chunkBytes(long sizeBytes) {
             return Math.ceilDiv(sizeBytes, (long) count);
-        }
-
-        /** floor(index * size / count), without leaving 64 bits. */
-        @Override
-        public long offset(long sizeBytes, int index) {
-            return index * (sizeBytes / count) + index * (sizeBytes % count) / count;
         }
 
         @Override

@@ -2,7 +2,6 @@ package dev.fileswarm.tracker.shared;
 
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.stream.IntStream;
 
 /**
  * Which chunks of a content somebody holds: chunk {@code i} is bit {@code 7 - i % 8} of byte {@code i / 8}. Bits past
@@ -61,10 +60,6 @@ public final class ChunkMap {
 
     public boolean has(int index) {
         return (bits[index >> 3] & (0x80 >> (index & 7))) != 0;
-    }
-
-    public boolean hasAny(int... indexes) {
-        return IntStream.of(indexes).anyMatch(this::has);
     }
 
     /** How many chunks are held. */

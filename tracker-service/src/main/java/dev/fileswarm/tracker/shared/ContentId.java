@@ -74,14 +74,6 @@ public record ContentId(String root, long sizeBytes, ChunkLayout layout) impleme
         return layout.chunkBytes(sizeBytes);
     }
 
-    public long chunkOffset(int index) {
-        return layout.offset(sizeBytes, checked(index));
-    }
-
-    public long chunkLength(int index) {
-        return layout.offset(sizeBytes, checked(index) + 1) - layout.offset(sizeBytes, index);
-    }
-
     /** {@code index} itself where this content has such a chunk. */
     public int checked(int index) {
         if (index >= 0 && index < chunkCount()) return index;

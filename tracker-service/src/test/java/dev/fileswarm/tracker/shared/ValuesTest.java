@@ -24,8 +24,6 @@ class ValuesTest {
         ChunkMap map = ChunkMap.of(10, new byte[] {(byte) 0b1000_0001, 0b0100_0000});
         assertThat(List.of(map.has(0), map.has(1), map.has(7), map.has(8), map.has(9)))
                 .containsExactly(true, false, true, false, true);
-        assertThat(map.hasAny(1, 2, 9)).isTrue();
-        assertThat(map.hasAny(1, 2, 8)).isFalse();
         assertThat(map.text()).isEqualTo("gUA");
     }
 
