@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -44,6 +45,8 @@ import picocli.CommandLine.Spec;
             "143:terminated"
         })
 public final class Main extends GlobalOptions implements Runnable {
+    private static final long EXIT_DELAY_NANOS = 20_000_000;
+
     @Option(
             names = {"-V", "--version"},
             description = "Show the version.")
@@ -63,7 +66,15 @@ public final class Main extends GlobalOptions implements Runnable {
         Farewell.prepare();
         int status = run(Surroundings.ofProcess(new Fileswarm()), List.of(arguments));
         Farewell.isOver();
-        System.exit(status);
+        if (status != ExitStatus.OK.code()) System.exit(status);
+        // Returning is cheaper than System.exit, which opens every jar on the class path to look for a logger.
+        Thread.ofPlatform().name("exit").daemon().start(Main::exitAfterDelay);
+    }
+
+    /** Ends the process if a leftover thread keeps it alive after {@code main} has returned. */
+    private static void exitAfterDelay() {
+        LockSupport.parkNanos(EXIT_DELAY_NANOS);
+        System.exit(ExitStatus.OK.code());
     }
 
     static int run(Surroundings surroundings, List<String> arguments) {
