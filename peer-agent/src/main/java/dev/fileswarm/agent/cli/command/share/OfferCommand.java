@@ -111,17 +111,15 @@ public final class OfferCommand extends Command {
             Path path = Path.of(text);
             boolean isFolder = Files.isDirectory(path);
             if (isFolder && !isMeantForFiles && folders.prefersPush(path)) {
-                PushCommand.push(
-                        this,
-                        new PushRequest(
-                                text,
-                                PushCommand.artifactName(path, null),
-                                "",
-                                List.of(),
-                                LinkPolicy.INSIDE_ONLY,
-                                false,
-                                false),
-                        limits);
+                PushRequest request = new PushRequest(
+                        text,
+                        PushCommand.artifactName(path, null),
+                        "",
+                        List.of(),
+                        LinkPolicy.INSIDE_ONLY,
+                        false,
+                        false);
+                PushLines.printGetHint(output(), request, PushCommand.push(this, request, limits));
                 continue;
             }
             if (isFolder) folders.explain(path);

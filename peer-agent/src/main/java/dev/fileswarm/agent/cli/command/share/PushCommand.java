@@ -154,6 +154,8 @@ public final class PushCommand extends Command {
         if (setsReaders)
             readers.apply(BackgroundAgent.runningOrStarted(invocation(), limits), request.name(), output());
         PushReport report = push(this, request, limits);
+        // Subscribers need no get. A pipe keeps the line, because scripts rely on it.
+        if (!goal.live() || !output().isForPerson()) PushLines.printGetHint(output(), request, report);
         if (report.created()
                 && report.version().number() == 1
                 && !request.name().contains("/")) {

@@ -47,6 +47,11 @@ final class PushLines {
                 && !request.message().equals(version.message())) {
             output.note("the message was not recorded, because " + version.reference() + " already exists");
         }
+    }
+
+    /** Says how other machines download the version. */
+    static void printGetHint(Output output, PushRequest request, PushReport report) {
+        Reference.Tag tag = PushTarget.parse(request.name()).tag();
         output.line("on other machines: " + getCommand(tag, report)); // not done(), which adds this home's options
     }
 

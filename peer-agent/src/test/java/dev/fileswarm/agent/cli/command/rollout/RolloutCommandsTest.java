@@ -93,6 +93,22 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void a_terminal_gets_no_get_hint_when_the_push_waits_for_subscribers() {
+        rollouts.play(Step.of("released", "web live"));
+        CommandLineRunner terminal = new CommandLineRunner(folder)
+                .with("FILESWARM_HOME", anna.home().toString())
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .onTerminal();
+
+        assertThat(ok(terminal, "push SOURCE NAME --wait").out())
+                .contains("is live on")
+                .doesNotContain("fileswarm get");
+        assertThat(ok(terminal, "push SOURCE NAME").out()).contains("fileswarm get anna/NAME");
+        assertThat(ok(anna, "push SOURCE NAME --wait").out())
+                .contains("\non other machines: fileswarm get anna/NAME\n");
+    }
+
+    @Test
     void json_has_the_same_changes_and_one_result_at_the_end() {
         rollouts.play(Step.of("staging", "web downloading"), Step.of("released", "web live"));
 
