@@ -3,6 +3,7 @@ package dev.fileswarm.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -64,6 +65,15 @@ class JoinTest {
                         .expect(4)
                         .err())
                 .doesNotContain("Exception");
+    }
+
+    @Test
+    void plain_http_to_an_https_tracker_is_answered_with_advice_to_join() {
+        String plain = "http://" + URI.create(link).getAuthority();
+        Fileswarm host = Fileswarm.inProcess(folder.resolve("host"));
+
+        assertThat(host.run("list", "--tracker", plain).expect(1).err()).contains("Use https://", "join 'LINK'");
+        assertThat(host.run("join", plain).expect(1).err()).contains("you have not joined this tracker", "join 'LINK'");
     }
 
     @Test

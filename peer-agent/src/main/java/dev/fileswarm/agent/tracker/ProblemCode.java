@@ -21,6 +21,7 @@ public final class ProblemCode {
     public static final String JOIN_SECRET_REQUIRED = "join-secret-required";
     public static final String JOIN_SECRET_WRONG = "join-secret-wrong";
     public static final String BAD_CONTENT_ID = "bad-content-id";
+    public static final String MALFORMED_REQUEST = "malformed-request";
     public static final String MESSAGE_TOO_LONG = "message-too-long";
     public static final String NAME_INVALID = "name-invalid";
     public static final String NAME_NOT_REUSABLE = "name-not-reusable";

@@ -58,6 +58,11 @@ public final class TrackerProblemException extends TrackerException {
         return status == UNAUTHORIZED;
     }
 
+    /** Whether a plain HTTP request reached an HTTPS port. Trackers have no separate code for that. */
+    public boolean isHttpsRequired() {
+        return is(ProblemCode.MALFORMED_REQUEST) && detail().contains("HTTPS");
+    }
+
     @Override
     public boolean isPassing() {
         return status == 429 || status >= 500;

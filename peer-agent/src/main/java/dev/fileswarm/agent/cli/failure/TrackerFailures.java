@@ -62,6 +62,7 @@ final class TrackerFailures {
         }
         if (problem.code().equals(ProblemCode.NOT_FOUND)) return ofNoInterface();
         if (problem.code().equals(ProblemCode.JOIN_SECRET_WRONG)) return ofWrongSecret();
+        if (problem.isHttpsRequired()) return ofHttpsRequired(problem, invocation);
         boolean isSaid = problem.errors().size() <= 1; // the detail says it
         String values = isSaid
                 ? null
@@ -88,6 +89,16 @@ final class TrackerFailures {
                 "the server at that address is not a tracker",
                 "it may be a tracker's management port, or an incompatible version",
                 "use the address that the tracker printed after \"listening on\"");
+    }
+
+    /** Without a named tracker, a command tries plain HTTP on this machine. Only the join link has the certificate's fingerprint. */
+    private static CommandFailure ofHttpsRequired(TrackerProblemException problem, Invocation invocation) {
+        if (invocation.trackers().isNamed()) return CommandFailure.failed(problem.code(), problem.detail(), null, JOIN);
+        return CommandFailure.failed(
+                problem.code(),
+                "you have not joined this tracker yet",
+                "it uses HTTPS, so every machine must join it, including its own",
+                "join with the link that it printed: fileswarm join 'LINK'");
     }
 
     private static CommandFailure ofWrongSecret() {
