@@ -20,6 +20,7 @@ import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -146,6 +147,8 @@ public final class BackgroundAgent {
     private static Process launch(Invocation invocation, List<String> arguments) throws IOException {
         Home home = invocation.home();
         PrivateFiles.createFolder(home.logFolder());
+        // ProcessBuilder would report an unwritable log as a program that cannot be run.
+        Files.write(home.agentLog(), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         ProcessBuilder builder = new ProcessBuilder(commandLine(invocation, arguments));
         builder.environment().putAll(invocation.surroundings().environment());
         builder.environment()

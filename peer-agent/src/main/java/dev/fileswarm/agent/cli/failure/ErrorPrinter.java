@@ -33,7 +33,7 @@ public final class ErrorPrinter {
         // whatever went wrong, nobody reads it: the answer's reader, such as head, has gone
         if (ProcessOutput.isReaderGone(surroundings.out())) return ExitStatus.READER_GONE.code();
         Output.of(surroundings, options).progress(""); // an error does not stand behind what was drawn
-        return print(Failures.of(exception, surroundings, options));
+        return print(UnwritableHome.advise(Failures.of(exception, surroundings, options), surroundings, options));
     }
 
     /** The command line itself was wrong. */

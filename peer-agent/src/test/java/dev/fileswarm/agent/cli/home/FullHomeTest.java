@@ -92,7 +92,22 @@ class FullHomeTest {
             var ran = alice.run(command.split(" "));
 
             assertThat(ran.status()).as(ran.err()).isEqualTo(1);
-            assertThat(ran.err()).contains(alice.home() + "/", "read-only", "  try: choose a folder on another");
+            assertThat(ran.err())
+                    .contains(alice.home() + "/", "read-only", "  try: choose a folder on another", "FILESWARM_HOME");
+        }
+    }
+
+    @Test
+    void an_agent_that_cannot_start_in_a_read_only_home_names_the_variable() throws Exception {
+        Files.createDirectory(alice.home());
+        Files.writeString(folder.resolve("notes"), "text");
+        try (SmallDisk disk = SmallDisk.mount(alice.home(), 64)) {
+            alice.run("register", "alice");
+            Files.createDirectories(alice.home().resolve("log"));
+            disk.makeReadOnly();
+
+            assertThat(alice.run("peer", "alice").err()).contains("read-only", "FILESWARM_HOME");
+            assertThat(alice.run("push", "notes").err()).contains("agent.log", "read-only", "FILESWARM_HOME");
         }
     }
 

@@ -1,0 +1,39 @@
+package dev.fileswarm.agent.cli.failure;
+
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells the user how to choose another home if the file system refuses access to this one. */
+@NullMarked
+final class UnwritableHome {
+    private static final Set<String> CODES = Set.of("no-permission", "read-only", "file-access");
+    private static final String ADVICE = "to use another home, set FILESWARM_HOME or pass --home DIR";
+
+    private UnwritableHome() {}
+
+    /** Adds the advice to such a failure, and returns any other unchanged. */
+    static CommandFailure advise(CommandFailure failure, Surroundings surroundings, GlobalOptions options) {
+        if (failure.code() == null || !CODES.contains(failure.code()) || !namesHome(failure, surroundings, options))
+            return failure;
+        String advice = failure.whatToTry() == null ? ADVICE : failure.whatToTry() + "; " + ADVICE;
+        return new CommandFailure(failure.status(), failure.code(), failure.getMessage(), failure.why(), advice);
+    }
+
+    /** A failure from the agent has the path only in its message. */
+    private static boolean namesHome(CommandFailure failure, Surroundings surroundings, GlobalOptions options) {
+        try {
+            Path home = Home.choose(surroundings, options.home, options.as).folder();
+            return Pattern.compile(Pattern.quote(" " + home) + "([/:]|$)")
+                    .matcher(failure.getMessage())
+                    .find();
+        } catch (CommandFailure noHome) {
+            return false;
+        }
+    }
+}
