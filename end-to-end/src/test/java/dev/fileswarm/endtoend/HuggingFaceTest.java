@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Real releases of huggingface_hub download from a second agent's gateway, which does not know the stand-in for the hub. */
 @ExtendWith(SharedTracker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@WithProcesses
 class HuggingFaceTest {
     static final List<String> RELEASES = List.of("newest", "0.x");
 

@@ -12,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Clicks through Swagger UI in a real browser, as somebody does who tries the tracker out. */
+@WithProcesses
 class SwaggerUiTest {
     @TempDir
     Path folder;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Only the packaged agent shows this: its module for vectors is loaded late, past a start-up cache, and compiled as the launcher says. */
 @ExtendWith(SharedTracker.class)
+@WithProcesses
 class VectorHashingTest {
     /** On any processor, as if it had no instructions for SHA. */
     private static final String WITHOUT_SHA = "-Dfileswarm.hash.vectors=true -XX:-UseSHA -Dfileswarm.log.level=INFO";

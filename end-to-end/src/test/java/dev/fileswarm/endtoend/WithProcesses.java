@@ -1,0 +1,19 @@
+package dev.fileswarm.endtoend;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Marks a costly class that runs only when every command is a process: under {@code -Plong}, and on the archive in CI.
+ * {@code .ci/run} must name the class.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@EnabledIfSystemProperty(
+        named = "fileswarm.processes",
+        matches = "true",
+        disabledReason = "needs -Plong or -Dlauncher.always=true")
+@interface WithProcesses {}
