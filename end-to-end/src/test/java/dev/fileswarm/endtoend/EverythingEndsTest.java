@@ -113,7 +113,7 @@ class EverythingEndsTest {
 
     @Test
     void a_killed_downloader_fetches_nothing_twice() throws IOException {
-        Path file = offered("resumed.bin", 16 * MEBIBYTE, 5);
+        Path file = offered("resumed.bin", 6 * MEBIBYTE, 5);
         Fileswarm carla = network.home("carla");
         carla.run("register", "carla").expect(0);
         Path into = network.folder("resumed");
@@ -125,7 +125,7 @@ class EverythingEndsTest {
 
         // Throttled, so that the download cannot finish before the kill.
         Running rest = carla.asProcess()
-                .start("get", "resumed.bin", "--limit-down", "1MB/s", "--into", into.toString(), "--json");
+                .start("get", "resumed.bin", "--limit-down", "200KB/s", "--into", into.toString(), "--json");
         rest.await("\"type\":\"progress\"");
         rest.kill();
         assertThat(into.resolve("resumed.bin")).doesNotExist();
@@ -134,7 +134,7 @@ class EverythingEndsTest {
                 .expect(0)
                 .out());
         assertThat(last.get("bytes").asLong())
-                .isLessThanOrEqualTo(16L * MEBIBYTE - half.get("bytes").asLong());
+                .isLessThanOrEqualTo(6L * MEBIBYTE - half.get("bytes").asLong());
         assertThat(Files.mismatch(file, into.resolve("resumed.bin"))).isEqualTo(-1);
     }
 

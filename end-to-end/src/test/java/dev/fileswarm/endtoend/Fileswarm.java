@@ -35,6 +35,9 @@ final class Fileswarm {
     /** The checkout's launcher, or a package's. */
     private static final Path LAUNCHER = prepared(Path.of(System.getProperty("fileswarm.executable")));
 
+    /** A test's tracker ends before the optimizing compiler pays off. The demo runs one with the launcher's options alone. */
+    private static final String SHORT_LIVED_TRACKER = "-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining";
+
     private final Path home;
     private final List<String> prefix;
     private final Map<String, String> environment;
@@ -84,8 +87,13 @@ final class Fileswarm {
      * to the command's output.
      */
     static Fileswarm inProcess(Path home) {
+        return at(home).inProcess();
+    }
+
+    /** The opposite of {@link #asProcess}. */
+    Fileswarm inProcess() {
         return new Fileswarm(
-                home, List.of(), Map.of(), TIMEOUT.toSeconds(), Boolean.getBoolean("fileswarm.processes"), _ -> {});
+                home, prefix, environment, limitSeconds, Boolean.getBoolean("fileswarm.processes"), onStart);
     }
 
     /** For tests whose subject is the process: a kill, a signal, the launcher or the JVM's options. */
@@ -180,6 +188,10 @@ final class Fileswarm {
         builder.environment().put("FILESWARM_HOME", home.toString());
         builder.environment().put("FILESWARM_NO_BUILD", "1");
         builder.environment().put("NO_COLOR", "1");
+        if (arguments.length > 0 && arguments[0].equals("tracker")) {
+            builder.environment()
+                    .merge("FILESWARM_JAVA_OPTS", SHORT_LIVED_TRACKER, (given, more) -> given + " " + more);
+        }
         builder.environment().putAll(environment);
         if (!isProcess) return new InProcessCommand(List.of(arguments), builder.environment(), mergesErrors);
         try {

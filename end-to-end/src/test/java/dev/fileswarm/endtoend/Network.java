@@ -50,6 +50,11 @@ final class Network implements AutoCloseable {
         tracker.startAgain();
     }
 
+    /** Starts the tracker again after its last kill, without the cost of another process. */
+    void startTrackerAgainInProcess() {
+        tracker.startAgainInProcess();
+    }
+
     /** A home of this name, whose commands run in this JVM; nothing is registered yet. */
     Fileswarm home(String name) {
         return Fileswarm.inProcess(folder.resolve(name))

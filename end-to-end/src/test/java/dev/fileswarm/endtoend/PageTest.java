@@ -68,17 +68,17 @@ class PageTest {
         browser.click(".download-folder");
         pick(into);
         browser.confirm("Use this folder");
-        browser.await("input[name=downBytesPerSecond]").sendKeys("0.2", Keys.ENTER);
+        browser.await("input[name=downBytesPerSecond]").sendKeys("0.1", Keys.ENTER);
         browser.await("body", "Limits saved");
 
         browser.reload();
         browser.await(".download-folder", into.toString());
-        assertThat(Files.readString(folder.resolve("pete/config.toml"))).contains("limit-down = \"200KB/s\"");
+        assertThat(Files.readString(folder.resolve("pete/config.toml"))).contains("limit-down = \"100KB/s\"");
         checkLook("agent-settings");
     }
 
     private void downloadFile() throws IOException {
-        Path film = network.file(FILM, 40_000_000, 1);
+        Path film = network.file(FILM, 20_000_000, 1);
         paula.run("offer", film.toString()).expect(0);
         browser.click("nav a", "Browse");
         browser.await("input[type=search]").sendKeys("paula");
@@ -103,7 +103,7 @@ class PageTest {
         checkLook("agent-download");
         browser.click(".notice button", "Remove the limit");
         browser.await("main", "Finished");
-        assertThat(into.resolve(FILM)).hasSameBinaryContentAs(film);
+        assertThat(Files.mismatch(film, into.resolve(FILM))).isEqualTo(-1);
     }
 
     private void downloadPartOfArtifact() throws IOException {

@@ -67,8 +67,10 @@ class RolloutKillsTest {
                             .expect(0);
                     LockSupport.parkNanos(
                             Duration.ofMillis(random.nextInt(ROLLOUT_MILLIS)).toNanos());
-                    if (victim == 2) restartTracker(network);
-                    else restart(network, peers, victim == 1 ? 0 : 1 + random.nextInt(SUBSCRIBERS.size()));
+                    // Only what may be killed again has to return as a process.
+                    boolean isLastKill = version + 3 > count;
+                    if (victim == 2) restartTracker(network, isLastKill);
+                    else restart(network, peers, victim == 1 ? 0 : 1 + random.nextInt(SUBSCRIBERS.size()), isLastKill);
 
                     awaitLive(network, version);
                 }
@@ -98,14 +100,16 @@ class RolloutKillsTest {
         return folder.resolve("machines").resolve(name);
     }
 
-    private static void restartTracker(Network network) {
+    private static void restartTracker(Network network, boolean isLastKill) {
         network.tracker().kill();
-        network.startTrackerAgain();
+        if (isLastKill) network.startTrackerAgainInProcess();
+        else network.startTrackerAgain();
     }
 
-    private static void restart(Network network, List<Running> peers, int victim) {
+    private static void restart(Network network, List<Running> peers, int victim, boolean isLastKill) {
         peers.get(victim).kill();
-        peers.set(victim, network.peerProcess(NAMES.get(victim)));
+        String name = NAMES.get(victim);
+        peers.set(victim, isLastKill ? network.peer(name) : network.peerProcess(name));
     }
 
     private void awaitLive(Network network, int version) {

@@ -23,7 +23,7 @@ final class Tracker implements AutoCloseable {
     static Tracker start(Fileswarm host) {
         Tracker tracker = new Tracker(host);
         try {
-            tracker.launch("0");
+            tracker.launch(host, "0");
             return tracker;
         } catch (AssertionError e) {
             tracker.close();
@@ -31,10 +31,10 @@ final class Tracker implements AutoCloseable {
         }
     }
 
-    private void launch(String port) {
+    private void launch(Fileswarm launcher, String port) {
         List<String> command = new ArrayList<>(List.of("tracker", "--port", port, "--management-port", "0", LIMITS));
         store.ifPresent(given -> command.addAll(List.of("--mongodb", given.uri())));
-        running = host.start(command.toArray(String[]::new));
+        running = launcher.start(command.toArray(String[]::new));
         url = running.await("tracker listening on (http\\S+)").group(1);
     }
 
@@ -48,7 +48,16 @@ final class Tracker implements AutoCloseable {
 
     /** Starts the tracker again on the same port and data, after it was stopped or killed. */
     void startAgain() {
-        launch(url.substring(url.lastIndexOf(':') + 1));
+        launch(host, port());
+    }
+
+    /** Like {@link #startAgain}, but in this JVM, where the tracker cannot be killed. */
+    void startAgainInProcess() {
+        launch(host.inProcess(), port());
+    }
+
+    private String port() {
+        return url.substring(url.lastIndexOf(':') + 1);
     }
 
     @Override
