@@ -83,6 +83,19 @@ final class VersionStore {
                 .filter(other -> other.condition() == Condition.COMPLETE && other.number() != version.number())
                 .filter(other -> Files.exists(folder.rootOf(other)))
                 .findFirst();
+        try {
+            return download(wanted, version, base, downloader);
+        } catch (AgentException e) {
+            if (base.isEmpty() || !e.is(ErrorCode.DISK_FAILED)) throw e;
+            // A linked file may be damaged under its recorded size and mtime. Copies are verified, and fetched if they
+            // are wrong.
+            log.warn("{} is staged without hard links: {}", wanted.reference(), e.getMessage());
+            return download(wanted, version, Optional.empty(), downloader);
+        }
+    }
+
+    private FetchReport download(ArtifactVersion wanted, Version version, Optional<Version> base, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
         String basePath = base.map(other -> folder.rootOf(other).toString()).orElse(null);
         TreeRequest tree = tree(wanted, List.of()).withHardLinks(new TreeRequest.HardLinks(basePath));
         FetchRequest request = request(wanted, tree, folder.rootOf(version), FetchOptions.DEFAULT);

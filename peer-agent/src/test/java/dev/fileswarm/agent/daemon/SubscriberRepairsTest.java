@@ -51,6 +51,21 @@ class SubscriberRepairsTest extends SubscriberFixture {
     }
 
     @Test
+    void a_file_that_is_damaged_under_its_recorded_mtime_does_not_block_an_update() throws Exception {
+        subscribe(2, null);
+        rollOut("one");
+        Path code = into.resolve("current/lib/code");
+        FileTime recorded = Files.getLastModifiedTime(code);
+        edit(code, "c0de");
+        Files.setLastModifiedTime(code, recorded);
+
+        rollOut("two");
+
+        assertThat(TestTree.describe(version(2))).isEqualTo(TestTree.describe(source));
+        assertThat(version(1).resolve("lib/code")).hasContent("c0de");
+    }
+
+    @Test
     @Tag("long")
     void a_deleted_file_is_restored_without_any_command() throws Exception {
         subscribe(2, null);
