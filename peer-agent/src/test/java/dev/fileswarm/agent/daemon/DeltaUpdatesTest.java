@@ -4,6 +4,7 @@ import static dev.fileswarm.agent.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.daemon.TreeAgents.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.cli.command.download.FetchLines;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchOptions;
@@ -11,6 +12,7 @@ import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.OfferRequest;
+import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.transfer.Await;
@@ -106,6 +108,7 @@ class DeltaUpdatesTest extends SubscriberFixture {
 
         assertThat(report.wireBytes()).isLessThan(60_000);
         assertThat(report.bytes()).isGreaterThan(4 * TENSOR_BYTES + 500_000);
+        assertThat(report.peers()).extracting(PeerShare::bytes).containsExactly(report.bytes());
     }
 
     @Test
@@ -198,6 +201,7 @@ class DeltaUpdatesTest extends SubscriberFixture {
 
             assertThat(report.wireBytes()).isLessThan(30_000);
             assertThat(Files.readAllBytes(request.target())).isEqualTo(bytes);
+            assertThat(FetchLines.summary("model", report)).contains(" KiB on the wire) in ");
         }
     }
 

@@ -1,8 +1,11 @@
 package dev.fileswarm.agent.download.engine;
 
+import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.transfer.Carried;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a download came to.
@@ -22,12 +25,21 @@ public record DownloadSummary(
         long wireBytes) {
     /** Adds the totals of an earlier run for the same content. */
     public DownloadSummary after(DownloadSummary earlier) {
+        Map<PeerName, PeerProgress> byName = new LinkedHashMap<>();
+        for (PeerProgress peer : earlier.peers) byName.put(peer.peer(), peer);
+        for (PeerProgress peer : peers) {
+            byName.merge(
+                    peer.peer(),
+                    peer,
+                    (before, now) -> new PeerProgress(
+                            now.peer(), before.bytes() + now.bytes(), now.bytesPerSecond(), now.isLinked()));
+        }
         return new DownloadSummary(
                 end,
                 receivedBytes + earlier.receivedBytes,
                 duplicateBytes + earlier.duplicateBytes,
                 duration.plus(earlier.duration),
-                peers.isEmpty() ? earlier.peers : peers,
+                List.copyOf(byName.values()),
                 carried.plus(earlier.carried),
                 wireBytes + earlier.wireBytes);
     }

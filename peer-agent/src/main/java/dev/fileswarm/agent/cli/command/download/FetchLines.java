@@ -18,6 +18,9 @@ public final class FetchLines {
     private static final String VERIFIED = "verified";
     private static final int MIN_NAME_CELLS = 16;
 
+    /** The short result names the bytes on the wire if deltas or compression have brought them below this share. */
+    private static final double SHRUNK_SHARE = 0.75;
+
     private FetchLines() {}
 
     /** Prints the short result on one line. To fit, it drops the folder, then details, and then abbreviates the name. */
@@ -52,7 +55,9 @@ public final class FetchLines {
             String brief = Sizes.of(report.reusedBytes()) + " reused, " + Sizes.of(report.wireBytes()) + " on the wire";
             return version + ": " + (isBrief ? brief : savings(report)) + ", ";
         }
-        return version + ": " + what + (report.bytes() == 0 ? "" : speed(report))
+        boolean hasShrunk = report.wireBytes() > 0 && report.wireBytes() < SHRUNK_SHARE * report.bytes();
+        if (hasShrunk) what += " (" + Sizes.of(report.wireBytes()) + " on the wire)";
+        return version + ": " + what + (report.bytes() == 0 || (isBrief && hasShrunk) ? "" : speed(report))
                 + (isBrief ? "" : sources(report.peers())) + ", ";
     }
 
