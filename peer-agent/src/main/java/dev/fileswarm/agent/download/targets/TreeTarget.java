@@ -121,7 +121,7 @@ final class TreeTarget implements JobTarget {
         return new AgentException(
                 ErrorCode.NO_SOURCE,
                 String.valueOf(noSource.getMessage()),
-                "a publisher keeps serving an older version only if it was pushed with --snapshot; see which are online: fileswarm versions "
+                "its publisher may be offline, or have overwritten a version that was pushed without --snapshot; see which are online: fileswarm versions "
                         + download.tree().artifact());
     }
 

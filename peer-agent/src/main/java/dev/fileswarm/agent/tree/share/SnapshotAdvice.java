@@ -31,7 +31,7 @@ final class SnapshotAdvice {
                     .findFirst()
                     .map(
                             pair -> TreePaths.quote(pair.any().path())
-                                    + " was overwritten; push every version with --snapshot, so that machines fetch only the bits that changed");
+                                    + " was overwritten; with --snapshot, the update after this one would send only the bits that changed");
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty(); // the previous version was withdrawn meanwhile
         }

@@ -100,7 +100,8 @@ public final class PushCommand extends Command {
 
     @Option(
             names = "--snapshot",
-            description = "Serve a reflink or copy, so that editing PATH does not affect this version.")
+            description =
+                    "Serve a reflink or copy, so that editing PATH does not affect this version, and the next can be sent as a delta.")
     boolean snapshot;
 
     @Option(names = "--dry-run", description = "List what would be pushed, and publish nothing.")
