@@ -17,7 +17,7 @@ record IndexOutline(Checkpoints checkpoints, BitSet packEnds) {
     /** A push or an update opens the former and the next index several times each, and a push has a draft too. */
     private static final int MAX_RECENT = 3;
 
-    /** By the SHA-256 of the index, which takes a tenth of the time of a validation. Guarded by itself. */
+    /** By the SHA-256 of the index, which is much cheaper than a validation. Guarded by itself. */
     private static final SequencedMap<Digest, IndexOutline> RECENT = new LinkedHashMap<>();
 
     /** Validates an index, unless the same bytes have recently been found valid. */

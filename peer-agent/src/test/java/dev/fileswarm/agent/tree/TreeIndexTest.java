@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fileswarm.agent.hash.MerkleTree;
 import dev.fileswarm.agent.model.ChunkLayout;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -62,6 +63,20 @@ class TreeIndexTest {
                 assertThat(index.find(entry.path() + "!")).isEmpty();
             }
         }
+    }
+
+    @Test
+    void an_index_that_was_valid_is_validated_again_once_its_bytes_differ() throws Exception {
+        byte[] valid = new TestTree().file("name", "x").indexBytes();
+        Path file = Files.write(folder.resolve("index"), valid);
+        TreeIndex.open(file).close();
+
+        Files.writeString(
+                file,
+                new String(valid, StandardCharsets.ISO_8859_1).replace("name", "../x"),
+                StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> TreeIndex.open(file)).isInstanceOf(InvalidIndexException.class);
     }
 
     @Test
