@@ -7,9 +7,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a stream of tasks on every core. Tasks are created on demand, so only the running ones are in memory. */
+/** Runs a stream of tasks on every core, up to 32. Tasks are created on demand, so only the running ones are in memory. */
 @NullMarked
 public final class ParallelTasks {
+    /** A worker may keep a megabyte of buffers, and the heap does not grow with the number of cores. */
+    private static final int THREADS = Math.min(32, Runtime.getRuntime().availableProcessors());
+
     private ParallelTasks() {}
 
     /** Creates the tasks. Called by one thread at a time. */
@@ -35,7 +38,7 @@ public final class ParallelTasks {
         AtomicBoolean isStopped = new AtomicBoolean();
         Object sourceLock = new Object();
         try (Workers workers = new Workers(threadName, () -> isStopped.set(true))) {
-            for (int thread = Runtime.getRuntime().availableProcessors(); thread > 0; thread--) {
+            for (int thread = THREADS; thread > 0; thread--) {
                 workers.start(() -> {
                     Worker<T> worker = newWorker.get();
                     while (!isStopped.get()) {
