@@ -7,6 +7,7 @@ import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchOptions;
@@ -261,6 +262,9 @@ class DownloadObstaclesTest extends ProviderAndAgent {
         });
         assertThat(reason.get()).endsWith("is being downloaded as " + wanted.target());
         assertThat(agent.downloads().list().getLast().waitingFor()).isEqualTo(reason.get());
+        assertThat(agent.downloads().why(List.of("other.mkv")).getFirst().bounds())
+                .extracting(Bound::bound)
+                .containsExactly(Bound.REACHING);
 
         provider = open("provider");
 

@@ -80,7 +80,7 @@ final class JobReports {
     static Finding idleFinding(Job.Snapshot job) {
         return switch (job.state()) {
             case RUNNING, STOPPING, CANCELLING ->
-                job.queuedReason() == null ? new Finding.Growing(0) : new Finding.NoSource(job.queuedReason());
+                job.queuedReason() == null ? new Finding.Growing(0) : new Finding.Reaching(job.queuedReason());
             case QUEUED -> new Finding.NoAgent();
             case SUSPENDED, PAUSED, CANCELLED -> new Finding.Paused();
             case FAILED, AWAITING_DISK -> new Finding.Failed(Objects.requireNonNull(job.problem()));
