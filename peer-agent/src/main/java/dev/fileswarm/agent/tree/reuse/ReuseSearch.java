@@ -98,7 +98,6 @@ public final class ReuseSearch {
 
     /** Searches files and folders of which nothing is known. Only files of a wanted size are hashed. */
     public void searchPaths(List<Path> paths) throws IOException, InterruptedException {
-
         for (Path path : paths) {
             for (Path file : filesBelow(path)) {
                 long sizeBytes = file.toFile().length();

@@ -3,10 +3,12 @@ package dev.fileswarm.agent.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.command.download.FetchLines;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.text.TextWidth;
 import java.io.ByteArrayOutputStream;
@@ -173,6 +175,20 @@ class TerminalLayoutTest {
 
     private AgentReporter reporter() {
         return new AgentReporter(output(), () -> TimeUnit.SECONDS.toNanos(nowSeconds));
+    }
+
+    @Test
+    void only_a_terminal_gets_the_bytes_on_the_wire_in_a_short_result() {
+        FetchReport report = new FetchReport("id", "a", true, 1, 1, 900, 900, 0, 1, null, List.of(), null, 0, 90, null);
+        columns = 80;
+
+        isTerminal = false;
+        FetchLines.printSummary(output(), "a", report);
+        assertThat(written.toString(StandardCharsets.UTF_8)).startsWith("a: 900 B in 1.0 s");
+
+        isTerminal = true;
+        FetchLines.printSummary(output(), "a", report);
+        assertThat(written.toString(StandardCharsets.UTF_8)).contains("900 B (90 B on the wire) in 1.0 s");
     }
 
     private Output output() {

@@ -26,9 +26,11 @@ public final class FetchLines {
     /** Prints the short result on one line. To fit, it drops the folder, then details, and then abbreviates the name. */
     public static void printSummary(Output output, String path, FetchReport report) {
         int cells = output.columns() - VERIFIED.length();
-        String full = figures(report, /* isBrief= */ false);
+        // A piped shell prints this line too, and scripts rely on its form.
+        boolean showsWire = output.isForPerson() && hasShrunk(report);
+        String full = figures(report, /* isBrief= */ false, showsWire);
         String name = TextWidth.of(path + full) <= cells ? path : path.substring(path.lastIndexOf('/') + 1);
-        String figures = TextWidth.of(name + full) <= cells ? full : figures(report, /* isBrief= */ true);
+        String figures = TextWidth.of(name + full) <= cells ? full : figures(report, /* isBrief= */ true, showsWire);
         int nameCells = Math.max(MIN_NAME_CELLS, cells - TextWidth.of(figures));
         output.line(
                 Style.STRONG.of(TextWidth.abbreviate(name, nameCells)),
@@ -38,10 +40,14 @@ public final class FetchLines {
 
     /** Returns the short result as plain text. */
     public static String summary(String name, FetchReport report) {
-        return name + figures(report, /* isBrief= */ false) + VERIFIED;
+        return name + figures(report, /* isBrief= */ false, hasShrunk(report)) + VERIFIED;
     }
 
-    private static String figures(FetchReport report, boolean isBrief) {
+    private static boolean hasShrunk(FetchReport report) {
+        return report.wireBytes() > 0 && report.wireBytes() < SHRUNK_SHARE * report.bytes();
+    }
+
+    private static String figures(FetchReport report, boolean isBrief, boolean showsWire) {
         TreeReport tree = report.tree();
         String what = tree != null
                 ? Count.of(tree.files(), "file") + ", " + Sizes.of(tree.size())
@@ -55,9 +61,8 @@ public final class FetchLines {
             String brief = Sizes.of(report.reusedBytes()) + " reused, " + Sizes.of(report.wireBytes()) + " on the wire";
             return version + ": " + (isBrief ? brief : savings(report)) + ", ";
         }
-        boolean hasShrunk = report.wireBytes() > 0 && report.wireBytes() < SHRUNK_SHARE * report.bytes();
-        if (hasShrunk) what += " (" + Sizes.of(report.wireBytes()) + " on the wire)";
-        return version + ": " + what + (report.bytes() == 0 || (isBrief && hasShrunk) ? "" : speed(report))
+        if (showsWire) what += " (" + Sizes.of(report.wireBytes()) + " on the wire)";
+        return version + ": " + what + (report.bytes() == 0 || (isBrief && showsWire) ? "" : speed(report))
                 + (isBrief ? "" : sources(report.peers())) + ", ";
     }
 
