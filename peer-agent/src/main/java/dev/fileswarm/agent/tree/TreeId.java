@@ -40,11 +40,6 @@ public record TreeId(ContentId index) {
         TreeLimits.requireIndexSize(index.sizeBytes());
     }
 
-    /** {@code tree-} and the first eight digits. */
-    public String shortForm() {
-        return PREFIX + index.shortForm();
-    }
-
     @Override
     public String toString() {
         return PREFIX + index;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A copy of a tree that this agent serves, as a source of files. Thread-safe. */
-public interface HeldTree extends AutoCloseable {
+public interface HeldTree {
     TreeIndex index();
 
     /** The real path of a file, if it is unchanged since the copy was recorded. */
@@ -14,7 +14,4 @@ public interface HeldTree extends AutoCloseable {
 
     /** The file of the cut list, if the copy has one. */
     Optional<Path> cutList();
-
-    @Override
-    void close();
 }

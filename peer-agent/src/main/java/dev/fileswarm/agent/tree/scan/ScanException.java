@@ -32,16 +32,11 @@ public final class ScanException extends IOException {
     static final int MAX_OTHER_LINKS = 10;
 
     private final Kind kind;
-    private final transient Path path;
-    private final String what;
-    private final String why;
     private final String advice;
 
     private ScanException(Kind kind, String action, Path path, String why, String advice) {
+        super("cannot " + action + " " + TreePaths.quote(path.toString()) + ": " + why);
         this.kind = kind;
-        this.path = path;
-        this.what = "cannot " + action + " " + TreePaths.quote(path.toString());
-        this.why = why;
         this.advice = advice;
     }
 
@@ -49,27 +44,9 @@ public final class ScanException extends IOException {
         return kind;
     }
 
-    public Path path() {
-        return path;
-    }
-
-    /** What failed, with the path. */
-    public String what() {
-        return what;
-    }
-
-    public String why() {
-        return why;
-    }
-
     /** What the user can try. */
     public String advice() {
         return advice;
-    }
-
-    @Override
-    public String getMessage() {
-        return what + ": " + why;
     }
 
     static ScanException notFound(Path path) {

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A served copy of a tree, kept open while a download draws on it. Thread-safe. */
-public final class LeasedCopy implements HeldTree {
+public final class LeasedCopy implements HeldTree, AutoCloseable {
     private final SharedTree tree;
     private final TreeCopy record;
     private final CopyFolder folder;

@@ -132,9 +132,6 @@ class CutListTest {
         public Optional<Path> findUnchanged(TreeEntry.File file) {
             return Optional.of(root.resolve(file.path()));
         }
-
-        @Override
-        public void close() {}
     }
 
     @ParameterizedTest

@@ -277,8 +277,8 @@ class TreeScannerTest extends ScanFixture {
         Files.setPosixFilePermissions(source.resolve(name), Set.of());
         assumeFalse(Files.isReadable(source.resolve(name)), "root reads everything");
 
-        assertThat(assertFails(this::scan, ScanException.Kind.UNREADABLE, name).why())
-                .isEqualTo("permission denied");
+        assertThat(assertFails(this::scan, ScanException.Kind.UNREADABLE, name))
+                .hasMessageEndingWith(": permission denied");
     }
 
     @ParameterizedTest
@@ -326,7 +326,7 @@ class TreeScannerTest extends ScanFixture {
         ScanException failure =
                 assertThatExceptionOfType(ScanException.class).isThrownBy(scan).actual();
         assertThat(failure.kind()).isEqualTo(kind);
-        assertThat(failure.what()).contains('"' + source.resolve(path).toString() + '"');
+        assertThat(failure.getMessage()).contains('"' + source.resolve(path).toString() + '"');
         return failure;
     }
 
