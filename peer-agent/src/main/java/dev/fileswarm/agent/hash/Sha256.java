@@ -4,19 +4,10 @@ import dev.fileswarm.agent.model.Digest;
 import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** The JDK's SHA-256, writing its values in place so that hashing allocates nothing. For one thread at a time. */
 final class Sha256 {
-    private final MessageDigest digest;
-
-    Sha256() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
+    private final MessageDigest digest = Digest.newSha256();
 
     /** Hashes all that remains in the buffer, a heap or a direct one. */
     void hash(ByteBuffer data, byte[] into, int offset) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.hub;
 
+import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +80,7 @@ public record HubSource(HubRepository repository, String revision) {
     }
 
     private Reference.Tag encodedTag() {
-        byte[] hash = HubFile.digest("SHA-256").digest(revision.getBytes(StandardCharsets.UTF_8));
+        byte[] hash = Digest.newSha256().digest(revision.getBytes(StandardCharsets.UTF_8));
         return new Reference.Tag(ENCODED_TAG_PREFIX + HexFormat.of().formatHex(hash, 0, ENCODED_TAG_BYTES));
     }
 

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.model;
 
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -48,6 +50,15 @@ public final class Digest implements Comparable<Digest> {
             throw new IllegalArgumentException("expected 64 lower-case hex digits, got \"" + hex + "\"");
         }
         return new Digest(HEX.parseHex(hex));
+    }
+
+    /** Returns the JDK's SHA-256, for one thread. */
+    public static MessageDigest newSha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
     }
 
     public byte[] toBytes() {

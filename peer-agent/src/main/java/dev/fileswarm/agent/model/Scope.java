@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.model;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
@@ -34,12 +32,8 @@ public record Scope(String id) {
         String salt = attributes.getOrDefault(ATTRIBUTE, "");
         if (!HEX.matcher(salt).matches()) return PUBLIC;
         String text = String.join("\n", "fileswarm-scope/1", owner.toLowerCase(Locale.ROOT), name, salt);
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return new Scope(HexFormat.of().formatHex(hash, 0, ID_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+        byte[] hash = Digest.newSha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return new Scope(HexFormat.of().formatHex(hash, 0, ID_BYTES));
     }
 
     /** The inverse of {@link #toStored}. */

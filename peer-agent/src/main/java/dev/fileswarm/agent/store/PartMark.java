@@ -1,12 +1,11 @@
 package dev.fileswarm.agent.store;
 
+import dev.fileswarm.agent.model.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
@@ -26,11 +25,7 @@ final class PartMark {
         long changedNanos =
                 Files.getLastModifiedTime(data, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.NANOSECONDS);
         byte[] both = (BootId.current() + " " + changedNanos).getBytes(StandardCharsets.US_ASCII);
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(both);
-            return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] digest = Digest.newSha256().digest(both);
+        return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
     }
 }

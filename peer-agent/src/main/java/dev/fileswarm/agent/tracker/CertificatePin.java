@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.fileswarm.agent.model.Digest;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Base64;
@@ -35,12 +34,8 @@ public final class CertificatePin {
     }
 
     static CertificatePin of(X509Certificate certificate) {
-        try {
-            byte[] publicKeyInfo = certificate.getPublicKey().getEncoded();
-            return new CertificatePin(MessageDigest.getInstance("SHA-256").digest(publicKeyInfo));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        byte[] publicKeyInfo = certificate.getPublicKey().getEncoded();
+        return new CertificatePin(Digest.newSha256().digest(publicKeyInfo));
     }
 
     @Override

@@ -1,8 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.model.Digest;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.regex.Matcher;
@@ -61,12 +60,8 @@ public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
     }
 
     private static String checkOf(String random) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(random.getBytes(StandardCharsets.US_ASCII));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(digest, CHECK_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] digest = Digest.newSha256().digest(random.getBytes(StandardCharsets.US_ASCII));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(digest, CHECK_BYTES));
     }
 
     /** Leaves the secret out. */

@@ -111,7 +111,7 @@ public final class BlockHashFile implements Closeable {
     public Digest fileRoot(TreeEntry.File largeFile, byte[] tail) throws IOException {
         MerkleBuilder tree = new MerkleBuilder();
         addTo(tree, largeFile.bodyOffset() / ChunkLayout.BLOCK_BYTES, largeFile.sizeBytes() / ChunkLayout.BLOCK_BYTES);
-        if (tail.length > 0) tree.add(BodyLayout.newSha256().digest(tail));
+        if (tail.length > 0) tree.add(Digest.newSha256().digest(tail));
         return tree.finish();
     }
 

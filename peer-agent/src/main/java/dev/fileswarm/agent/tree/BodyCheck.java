@@ -108,7 +108,7 @@ public final class BodyCheck {
         for (TreeEntry.File file : inBlock) {
             readEnd(file, bytes, (int) (file.bodyEnd() - Math.max(start, file.bodyOffset())));
         }
-        if (!Arrays.equals(BodyLayout.newSha256().digest(bytes.array()), blockHashes.read(block, 1))) {
+        if (!Arrays.equals(Digest.newSha256().digest(bytes.array()), blockHashes.read(block, 1))) {
             throw new InvalidIndexException(
                     "the padding after " + TreePaths.quote(inBlock.getLast().path()) + " in the body is not all zeros");
         }

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.tree;
 
 import dev.fileswarm.agent.model.ChunkLayout;
+import dev.fileswarm.agent.model.Digest;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /** Places files in the body, one after the other in index order. Not thread-safe. */
@@ -57,20 +57,12 @@ final class BodyLayout {
         return startedSegment;
     }
 
-    static MessageDigest newSha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
-
     private static long padded(long offset) {
         return Math.ceilDiv(offset, ChunkLayout.BLOCK_BYTES) * ChunkLayout.BLOCK_BYTES;
     }
 
     private boolean endsPack(byte[] path, int pathLength, long sizeBytes) {
-        if (sha256 == null) sha256 = newSha256();
+        if (sha256 == null) sha256 = Digest.newSha256();
         sha256.update(path, 0, pathLength);
         long draw = Integer.toUnsignedLong(ByteBuffer.wrap(sha256.digest()).getInt());
         return draw < Math.max(sizeBytes, MIN_CUT_BYTES) * CUT_FACTOR;

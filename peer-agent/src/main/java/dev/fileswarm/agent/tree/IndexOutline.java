@@ -36,7 +36,7 @@ record IndexOutline(Checkpoints checkpoints, BitSet packEnds) {
     }
 
     private static Digest hash(PositionalFile file) throws IOException {
-        MessageDigest sha256 = BodyLayout.newSha256();
+        MessageDigest sha256 = Digest.newSha256();
         byte[] buffer = new byte[TreeIndex.STREAM_BUFFER_BYTES];
         long sizeBytes = file.sizeBytes();
         for (long offset = 0; offset < sizeBytes; offset += buffer.length)

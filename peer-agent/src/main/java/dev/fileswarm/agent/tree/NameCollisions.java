@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tree;
 
+import dev.fileswarm.agent.model.Digest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -21,7 +22,7 @@ final class NameCollisions {
     private final boolean byCase;
     private final boolean byNormalization;
     private final long[] fingerprints;
-    private final MessageDigest sha256 = BodyLayout.newSha256();
+    private final MessageDigest sha256 = Digest.newSha256();
 
     /** Keeps a hostile index from choosing its slots in the table. */
     private final byte[] salt = new byte[Long.BYTES];

@@ -305,6 +305,6 @@ public final class TestTree {
     }
 
     private static byte[] sha256(byte[] bytes) {
-        return BodyLayout.newSha256().digest(bytes);
+        return Digest.newSha256().digest(bytes);
     }
 }

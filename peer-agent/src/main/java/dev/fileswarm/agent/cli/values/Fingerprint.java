@@ -1,10 +1,9 @@
 package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.PeerKey;
 import dev.fileswarm.agent.text.Printable;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -16,12 +15,8 @@ public final class Fingerprint {
     private Fingerprint() {}
 
     public static String of(PeerKey key) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.toBytes());
-            return grouped(HexFormat.of().formatHex(hash, 0, BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        byte[] hash = Digest.newSha256().digest(key.toBytes());
+        return grouped(HexFormat.of().formatHex(hash, 0, BYTES));
     }
 
     /** Normalizes a fingerprint that a user has typed. Case, spaces and colons do not matter. */
