@@ -9,8 +9,6 @@ import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.tree.FileIdentity;
 import dev.fileswarm.agent.tree.FileStatus;
 import java.io.IOException;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,12 +37,8 @@ public record FileCheck(Verdict verdict, @Nullable FileIdentity identity) {
 
     /** Compares a file with its record. A link is not followed. */
     public static FileCheck of(Path path, long sizeBytes, Predicate<FileIdentity> isRecorded) throws IOException {
-        FileStatus status;
-        try {
-            status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
-        } catch (NoSuchFileException e) {
-            return new FileCheck(Verdict.MISSING, null);
-        }
+        FileStatus status = FileStatus.ifExists(path);
+        if (status == null) return new FileCheck(Verdict.MISSING, null);
         FileIdentity now = status.identity();
         if (status.kind() != FileStatus.Kind.FILE || now.sizeBytes() != sizeBytes)
             return new FileCheck(Verdict.CHANGED, now);

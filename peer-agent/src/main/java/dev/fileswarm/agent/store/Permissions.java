@@ -75,7 +75,8 @@ public final class Permissions {
         writeIfAllowed(MODE, path, (current & SET_ID_AND_STICKY) | mode);
     }
 
-    static FileAttribute<?> attribute(int mode) {
+    /** The attribute that creates a file or a folder with this mode, less the umask. */
+    public static FileAttribute<?> attribute(int mode) {
         char[] text = "rwxrwxrwx".toCharArray();
         for (int i = 0; i < text.length; i++) {
             if ((mode & (0400 >> i)) == 0) text[i] = '-';

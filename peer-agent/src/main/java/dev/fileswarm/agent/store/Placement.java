@@ -33,11 +33,7 @@ public final class Placement {
                     StandardCopyOption.REPLACE_EXISTING,
                     StandardCopyOption.COPY_ATTRIBUTES,
                     LinkOption.NOFOLLOW_LINKS);
-            if (!Files.isSymbolicLink(copy)) {
-                try (SteadyFile opened = SteadyFile.openForReading(copy)) {
-                    opened.force(true);
-                }
-            }
+            if (!Files.isSymbolicLink(copy)) SteadyFile.sync(copy);
             Files.move(copy, to, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(copy);
@@ -60,6 +56,16 @@ public final class Placement {
             return;
         }
         Files.delete(from);
+    }
+
+    /** Creates a hard link. Returns false if the file system refuses it. */
+    public static boolean tryLink(Path link, Path existing) throws IOException {
+        try {
+            Files.createLink(link, existing);
+            return true;
+        } catch (FileSystemException | UnsupportedOperationException e) {
+            return false;
+        }
     }
 
     /** Whether both are names of one file; {@code to} may be absent. */

@@ -90,6 +90,13 @@ public final class SteadyFile implements AutoCloseable {
         }
     }
 
+    /** Opens a file, makes its data and attributes durable, and closes it. */
+    public static void sync(Path path) throws IOException {
+        try (SteadyFile file = openForReading(path)) {
+            file.force(true);
+        }
+    }
+
     private static SteadyFile open(Path path, Set<OpenOption> options) throws IOException {
         Set<OpenOption> all = withoutLinks(options);
         return new SteadyFile(path, all, FileChannel.open(path, all));

@@ -11,7 +11,6 @@ import dev.fileswarm.agent.tree.SymbolicLinks;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,24 +104,13 @@ final class Restoration implements AutoCloseable {
         Files.deleteIfExists(next);
         try {
             boolean isSame = found.path().equals(file.path()) && found.isExecutable() == file.isExecutable();
-            if (!isSame || !link(next, source)) {
+            if (!isSame || !Placement.tryLink(next, source)) {
                 Files.copy(source, next).toFile().setExecutable(file.isExecutable(), false);
-                try (SteadyFile copy = SteadyFile.openForReading(next)) {
-                    copy.force(true);
-                }
+                SteadyFile.sync(next);
             }
             Placement.withoutReplacing(next, target.locate(file));
         } finally {
             Files.deleteIfExists(next);
-        }
-    }
-
-    private static boolean link(Path link, Path source) throws IOException {
-        try {
-            Files.createLink(link, source);
-            return true;
-        } catch (FileSystemException | UnsupportedOperationException e) {
-            return false;
         }
     }
 

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -150,17 +149,9 @@ final class VersionFiles implements AutoCloseable {
             List<TreeEntry> edited = changes.edited();
             if (!edited.isEmpty()
                     && TreePaths.isBelow(entry.path(), edited.getLast().path())) return null;
-            FileStatus status = known == null ? statusOf(locate(entry)) : known;
+            FileStatus status = known == null ? FileStatus.ifExists(locate(entry)) : known;
             if (status != null && isIntact(entry, status)) return status;
             (status == null ? changes.missing() : edited).add(entry);
-            return null;
-        }
-    }
-
-    private static @Nullable FileStatus statusOf(Path path) throws IOException {
-        try {
-            return FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
-        } catch (NoSuchFileException e) {
             return null;
         }
     }

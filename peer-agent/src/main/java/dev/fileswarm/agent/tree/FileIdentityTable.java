@@ -52,6 +52,11 @@ public final class FileIdentityTable implements Closeable {
         return identity.equals(ABSENT) ? Optional.empty() : Optional.of(identity);
     }
 
+    /** Whether a file that has this identity now is the recorded one. */
+    public boolean matches(int fileNumber, FileIdentity current) throws IOException {
+        return get(fileNumber).filter(recorded -> recorded.matches(current)).isPresent();
+    }
+
     public synchronized void put(int fileNumber, FileIdentity identity) throws IOException {
         seek(fileNumber)
                 .putLong(identity.sizeBytes())

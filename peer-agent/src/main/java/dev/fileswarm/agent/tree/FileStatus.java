@@ -3,8 +3,10 @@ package dev.fileswarm.agent.tree;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one {@code stat} call.
@@ -39,6 +41,15 @@ public record FileStatus(Kind kind, int mode, long device, FileIdentity identity
             default -> Kind.SPECIAL;
         };
         return new FileStatus(kind, mode, device, identity);
+    }
+
+    /** Follows no link at the end of the path. Returns null if the path is missing, and fails if it cannot be examined. */
+    public static @Nullable FileStatus ifExists(Path path) throws IOException {
+        try {
+            return of(path, LinkOption.NOFOLLOW_LINKS);
+        } catch (NoSuchFileException e) {
+            return null;
+        }
     }
 
     /** Follows no link at the end of the path. Empty if the path is missing or cannot be examined. */

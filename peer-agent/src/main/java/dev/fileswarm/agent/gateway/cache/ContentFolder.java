@@ -115,9 +115,7 @@ final class ContentFolder {
 
     /** Fills the buffer from an offset in the content, which lies in the chunk. */
     void read(ChunkIndex chunk, ByteBuffer into, long offset) throws IOException {
-        try (SteadyFile file = SteadyFile.openForReading(fileOf(chunk))) {
-            file.read(into, offset - content.layout().chunkOffset(chunk));
-        }
+        SteadyFile.readOnce(fileOf(chunk), into, offset - content.layout().chunkOffset(chunk));
     }
 
     boolean hasRightHash(ChunkIndex chunk) throws IOException {

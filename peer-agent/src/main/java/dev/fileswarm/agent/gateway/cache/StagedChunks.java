@@ -32,9 +32,7 @@ final class StagedChunks implements PartData {
     @Override
     public void read(ByteBuffer into, long offset) throws IOException {
         ChunkIndex chunk = layout.chunkAt(offset);
-        try (SteadyFile file = SteadyFile.openForReading(fileOf(chunk))) {
-            file.read(into, offset - layout.chunkOffset(chunk));
-        }
+        SteadyFile.readOnce(fileOf(chunk), into, offset - layout.chunkOffset(chunk));
     }
 
     @Override

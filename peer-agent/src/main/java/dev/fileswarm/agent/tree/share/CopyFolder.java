@@ -127,9 +127,7 @@ record CopyFolder(Path path) {
                 metadata().cuts(),
                 manifestFile())) {
             if (file.equals(metadata().cuts()) && !Files.exists(file)) continue;
-            try (SteadyFile opened = SteadyFile.openForReading(file)) {
-                opened.force(true);
-            }
+            SteadyFile.sync(file);
         }
         PlainFiles.forceFolder(path);
     }

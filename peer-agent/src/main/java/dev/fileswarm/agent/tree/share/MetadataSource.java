@@ -85,8 +85,6 @@ public final class MetadataSource implements ContentSource {
     }
 
     private void readAt(ByteBuffer into, long offset) throws IOException {
-        try (SteadyFile opened = SteadyFile.openForReading(file)) {
-            opened.read(into, offset);
-        }
+        SteadyFile.readOnce(file, into, offset);
     }
 }

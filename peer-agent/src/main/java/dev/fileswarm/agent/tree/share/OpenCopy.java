@@ -94,10 +94,7 @@ final class OpenCopy implements Closeable {
     }
 
     boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {
-        return identities
-                .get(file.number())
-                .filter(recorded -> recorded.matches(identity))
-                .isPresent();
+        return identities.matches(file.number(), identity);
     }
 
     byte[] blockHashes(BlockRun run) throws IOException {

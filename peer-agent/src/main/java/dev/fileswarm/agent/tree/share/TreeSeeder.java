@@ -5,6 +5,7 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.store.Placement;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.tree.BlockHashFile;
 import dev.fileswarm.agent.tree.BodyRange;
@@ -18,7 +19,6 @@ import dev.fileswarm.agent.tree.staging.BlockHashRepair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -164,11 +164,7 @@ public final class TreeSeeder {
     }
 
     private static void linkOrCopy(Path from, Path to) throws IOException {
-        try {
-            Files.createLink(to, from);
-        } catch (FileSystemException | UnsupportedOperationException e) {
-            Files.copy(from, to);
-        }
+        if (!Placement.tryLink(to, from)) Files.copy(from, to);
     }
 
     /** Copies are recorded by their real path, as pushed folders are. */

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tree.staging;
 import dev.fileswarm.agent.hash.ParallelTasks;
 import dev.fileswarm.agent.libc.Libc;
 import dev.fileswarm.agent.store.PlainFiles;
+import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
@@ -66,7 +67,7 @@ public final class DiskSync {
             ParallelTasks.<TreeEntry>run("fsync", () -> entries.hasNext() ? entries.next() : null, () -> entry -> {
                 Path path = BodyRange.locate(index, root, entry);
                 switch (entry) {
-                    case TreeEntry.File _ -> StagedFiles.sync(path);
+                    case TreeEntry.File _ -> SteadyFile.sync(path);
                     case TreeEntry.Folder _ -> PlainFiles.forceFolder(path);
                     case TreeEntry.Link _ -> {} // synced with its folder
                 }

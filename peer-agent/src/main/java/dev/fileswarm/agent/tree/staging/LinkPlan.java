@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.tree.staging;
 
 import dev.fileswarm.agent.hash.ParallelMap;
+import dev.fileswarm.agent.store.Placement;
+import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.EntryPair;
 import dev.fileswarm.agent.tree.FileIdentity;
@@ -8,7 +10,6 @@ import dev.fileswarm.agent.tree.FileStatus;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -51,10 +52,7 @@ public final class LinkPlan {
         if (pair.former() instanceof TreeEntry.File before
                 && pair.next() instanceof TreeEntry.File after
                 && status.isExecutable() == before.isExecutable()
-                && former.identities()
-                        .get(before.number())
-                        .filter(recorded -> recorded.matches(status.identity()))
-                        .isPresent()) {
+                && former.identities().matches(before.number(), status.identity())) {
             kept.add(after, before);
             modifiedNanos[after.number()] = status.identity().modifiedNanos();
         }
@@ -85,15 +83,11 @@ public final class LinkPlan {
 
     /** Copies where the file system refuses a link. Returns the mtime that the staged file must have. */
     private static long linkOrCopy(Path source, Path staged, long sourceNanos) throws IOException {
-        try {
-            Files.createLink(staged, source);
-            return sourceNanos;
-        } catch (FileSystemException | UnsupportedOperationException e) {
-            Files.copy(source, staged, LinkOption.NOFOLLOW_LINKS);
-            if (FileIdentity.of(source, LinkOption.NOFOLLOW_LINKS).modifiedNanos() != sourceNanos)
-                throw KeptData.changed(source);
-            StagedFiles.sync(staged);
-            return FileIdentity.of(staged, LinkOption.NOFOLLOW_LINKS).modifiedNanos();
-        }
+        if (Placement.tryLink(staged, source)) return sourceNanos;
+        Files.copy(source, staged, LinkOption.NOFOLLOW_LINKS);
+        if (FileIdentity.of(source, LinkOption.NOFOLLOW_LINKS).modifiedNanos() != sourceNanos)
+            throw KeptData.changed(source);
+        SteadyFile.sync(staged);
+        return FileIdentity.of(staged, LinkOption.NOFOLLOW_LINKS).modifiedNanos();
     }
 }

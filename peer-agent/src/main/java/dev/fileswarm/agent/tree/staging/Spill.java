@@ -36,9 +36,7 @@ final class Spill {
     synchronized void read(ByteBuffer into, long bodyOffset) throws IOException {
         if (exists) {
             int stored = Math.clamp(Files.size(path) - bodyOffset, 0, into.remaining());
-            try (SteadyFile file = SteadyFile.openForReading(path)) {
-                file.read(into.slice(into.position(), stored), bodyOffset);
-            }
+            SteadyFile.readOnce(path, into.slice(into.position(), stored), bodyOffset);
             into.position(into.position() + stored);
         }
         BodyRange.fillWithZeros(into);

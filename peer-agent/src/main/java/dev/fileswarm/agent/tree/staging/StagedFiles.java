@@ -1,19 +1,19 @@
 package dev.fileswarm.agent.tree.staging;
 
+import dev.fileswarm.agent.store.Permissions;
 import dev.fileswarm.agent.store.SteadyFile;
 import dev.fileswarm.agent.tree.TreeEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** Creates and writes the files of a staged tree. Each call opens and closes its file, so no descriptors accumulate. */
 final class StagedFiles {
     /** The umask applies to both, as it does for a file that a compiler or an editor writes. */
-    private static final FileAttribute<?> PLAIN = mode("rw-rw-rw-");
+    private static final FileAttribute<?> PLAIN = Permissions.attribute(0666);
 
-    private static final FileAttribute<?> EXECUTABLE = mode("rwxrwxrwx");
+    private static final FileAttribute<?> EXECUTABLE = Permissions.attribute(0777);
 
     private StagedFiles() {}
 
@@ -32,17 +32,7 @@ final class StagedFiles {
         }
     }
 
-    static void sync(Path path) throws IOException {
-        try (SteadyFile opened = SteadyFile.openForReading(path)) {
-            opened.force(true);
-        }
-    }
-
     private static SteadyFile openOrCreate(Path path, TreeEntry.File file) throws IOException {
         return SteadyFile.openOrCreate(path, file.isExecutable() ? EXECUTABLE : PLAIN);
-    }
-
-    private static FileAttribute<?> mode(String permissions) {
-        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tree.staging;
 
 import dev.fileswarm.agent.store.Folders;
+import dev.fileswarm.agent.store.Permissions;
 import dev.fileswarm.agent.store.Placement;
 import dev.fileswarm.agent.store.PrivateFiles;
 import dev.fileswarm.agent.store.StoreException;
@@ -17,7 +18,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
@@ -38,8 +38,7 @@ import java.util.Set;
  */
 record StagingFolder(Path path, boolean isResumed) {
     private static final int HEARTBEAT_ENTRIES = 4096;
-    private static final FileAttribute<?> OWNER_ONLY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+    private static final FileAttribute<?> OWNER_ONLY = Permissions.attribute(0700);
 
     /** Creates the folder, or accepts the one that an earlier run of this user left. */
     static StagingFolder open(Path path) throws IOException {

@@ -10,7 +10,6 @@ import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.staging.UpdatePlanner.Step;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -88,11 +87,7 @@ final class TreePlacement {
     /** With a hard link the staged tree stays whole, so that an update that is cut short loses nothing. */
     private static Path secondName(Path staged, Path scratch) throws IOException {
         Files.deleteIfExists(scratch); // renaming onto another name of the same file leaves both
-        try {
-            return Files.createLink(scratch, staged);
-        } catch (FileSystemException | UnsupportedOperationException e) {
-            return staged;
-        }
+        return Placement.tryLink(scratch, staged) ? scratch : staged;
     }
 
     private static boolean isFolder(Path path) {

@@ -14,8 +14,6 @@ import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreePaths;
 import dev.fileswarm.agent.tree.staging.UpdatePlanner.Step;
 import java.io.IOException;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -267,12 +265,7 @@ public final class UpdatePlan {
         @Nullable
         FileStatus statusOf(EntryPair pair, Path path) throws IOException {
             if (absentFolder != null && TreePaths.isBelow(pair.any().path(), absentFolder)) return null;
-            FileStatus status;
-            try {
-                status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
-            } catch (NoSuchFileException e) {
-                status = null;
-            }
+            FileStatus status = FileStatus.ifExists(path);
             if (status == null || status.kind() != FileStatus.Kind.FOLDER)
                 absentFolder = pair.any().path();
             return status;
