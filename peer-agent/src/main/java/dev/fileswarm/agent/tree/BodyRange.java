@@ -14,26 +14,34 @@ import java.util.stream.Stream;
 public final class BodyRange {
     private BodyRange() {}
 
-    /** Receives the parts of a buffer, in order. Each part is a view that shares the buffer's bytes. */
-    public interface Visitor {
-        void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
-
-        /** Bytes between two segments, which belong to no file. */
-        void padding(long bodyOffset, ByteBuffer part) throws IOException;
+    /** Receives the part of a buffer that belongs to one file, as a view that shares the buffer's bytes. */
+    public interface FilePart {
+        void accept(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
     }
 
-    /** Splits the remaining bytes of a buffer that starts at the given body offset, and consumes them. */
-    public static void split(TreeIndex index, long bodyOffset, ByteBuffer buffer, Visitor visitor) throws IOException {
+    /** The same for bytes that no file holds, such as the padding between two segments. */
+    public interface Gap {
+        void accept(long bodyOffset, ByteBuffer part) throws IOException;
+    }
+
+    /** Fills a buffer with a range of the body. The reader fills the parts of files, and padding is zeros. */
+    public static void read(TreeIndex index, long bodyOffset, ByteBuffer into, FilePart reader) throws IOException {
+        split(index, bodyOffset, into, reader, (_, padding) -> fillWithZeros(padding));
+    }
+
+    /** Splits the remaining bytes of a buffer that starts at the given body offset, and consumes them in order. */
+    public static void split(TreeIndex index, long bodyOffset, ByteBuffer buffer, FilePart files, Gap padding)
+            throws IOException {
         long position = bodyOffset;
         for (TreeEntry.File file : filesIn(index, bodyOffset, buffer.remaining())) {
             if (position < file.bodyOffset()) {
-                visitor.padding(position, take(buffer, file.bodyOffset() - position));
+                padding.accept(position, take(buffer, file.bodyOffset() - position));
                 position = file.bodyOffset();
             }
-            visitor.file(file, position - file.bodyOffset(), take(buffer, file.bodyEnd() - position));
+            files.accept(file, position - file.bodyOffset(), take(buffer, file.bodyEnd() - position));
             position = file.bodyEnd();
         }
-        if (buffer.hasRemaining()) visitor.padding(position, take(buffer, buffer.remaining()));
+        if (buffer.hasRemaining()) padding.accept(position, take(buffer, buffer.remaining()));
     }
 
     /** Where an entry is in a copy of the tree. The root of a single-file tree is that file, under any name. */

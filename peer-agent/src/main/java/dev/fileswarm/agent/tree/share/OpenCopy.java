@@ -107,16 +107,8 @@ final class OpenCopy implements Closeable {
      */
     List<TreeEntry.File> read(ByteBuffer into, long bodyOffset) throws IOException {
         List<TreeEntry.File> suspects = new ArrayList<>();
-        BodyRange.split(index, bodyOffset, into, new BodyRange.Visitor() {
-            @Override
-            public void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                if (!readUnchanged(file, fileOffset, part)) suspects.add(file);
-            }
-
-            @Override
-            public void padding(long offset, ByteBuffer part) {
-                BodyRange.fillWithZeros(part);
-            }
+        BodyRange.read(index, bodyOffset, into, (file, fileOffset, part) -> {
+            if (!readUnchanged(file, fileOffset, part)) suspects.add(file);
         });
         return suspects;
     }

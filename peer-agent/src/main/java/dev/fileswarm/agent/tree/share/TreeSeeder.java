@@ -150,16 +150,8 @@ public final class TreeSeeder {
     }
 
     private static void readBody(Arrival arrival, ByteBuffer into, long offset) throws IOException {
-        BodyRange.split(arrival.index(), offset, into, new BodyRange.Visitor() {
-            @Override
-            public void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                SteadyFile.readOnce(BodyRange.locate(arrival.index(), arrival.target(), file), part, fileOffset);
-            }
-
-            @Override
-            public void padding(long bodyOffset, ByteBuffer part) {
-                BodyRange.fillWithZeros(part);
-            }
+        BodyRange.read(arrival.index(), offset, into, (file, fileOffset, part) -> {
+            SteadyFile.readOnce(BodyRange.locate(arrival.index(), arrival.target(), file), part, fileOffset);
         });
     }
 

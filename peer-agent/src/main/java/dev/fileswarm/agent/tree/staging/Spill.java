@@ -24,7 +24,7 @@ final class Spill {
         this.exists = Files.exists(path);
     }
 
-    synchronized void write(ByteBuffer data, long bodyOffset) throws IOException {
+    synchronized void write(long bodyOffset, ByteBuffer data) throws IOException {
         if (!exists && data.mismatch(ByteBuffer.allocate(data.remaining())) < 0) return;
         try (SteadyFile file = SteadyFile.openOrCreate(path)) {
             exists = true;
@@ -33,7 +33,7 @@ final class Spill {
     }
 
     /** Bytes that were never written are zeros. */
-    synchronized void read(ByteBuffer into, long bodyOffset) throws IOException {
+    synchronized void read(long bodyOffset, ByteBuffer into) throws IOException {
         if (exists) {
             int stored = Math.clamp(Files.size(path) - bodyOffset, 0, into.remaining());
             SteadyFile.readOnce(path, into.slice(into.position(), stored), bodyOffset);

@@ -26,12 +26,9 @@ final class StagedBody {
         void run() throws IOException;
     }
 
-    private interface Access {
-        void staged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
-
-        void kept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
-
-        void other(long bodyOffset, ByteBuffer part) throws IOException;
+    /** Reads or writes a part of the file at a path. */
+    private interface FileAccess {
+        void accept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException;
     }
 
     private final Path content;
@@ -73,25 +70,17 @@ final class StagedBody {
     }
 
     void write(ByteBuffer data, long offset) throws IOException {
-        access(data, offset, new Access() {
-            @Override
-            public void staged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                StagedFiles.write(path, file, wasCreated(file), part, fileOffset);
-                markCreated(file);
-            }
+        access(data, offset, this::writeStaged, this::compareWithKept, spill::write);
+    }
 
-            @Override
-            public void kept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                if (keptData.has(path, file, fileOffset, part)) return;
-                dropped.add(new ChunkIndex((int) ((file.bodyOffset() + fileOffset)
-                        / index.body().layout().maxChunkLength())));
-            }
+    private void writeStaged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+        StagedFiles.write(path, file, wasCreated(file), part, fileOffset);
+        markCreated(file);
+    }
 
-            @Override
-            public void other(long bodyOffset, ByteBuffer part) throws IOException {
-                spill.write(part, bodyOffset);
-            }
-        });
+    private void compareWithKept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+        if (keptData.has(path, file, fileOffset, part)) return;
+        dropped.add(index.body().layout().chunkAt(file.bodyOffset() + fileOffset));
     }
 
     /** Whether bytes arrived for the chunk that differ from those of a kept file, and so were not written. */
@@ -100,22 +89,8 @@ final class StagedBody {
     }
 
     void read(ByteBuffer into, long offset) throws IOException {
-        access(into, offset, new Access() {
-            @Override
-            public void staged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                SteadyFile.readOnce(path, part, fileOffset);
-            }
-
-            @Override
-            public void kept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                keptData.read(path, file, fileOffset, part);
-            }
-
-            @Override
-            public void other(long bodyOffset, ByteBuffer part) throws IOException {
-                spill.read(part, bodyOffset);
-            }
-        });
+        FileAccess readStaged = (path, _, fileOffset, part) -> SteadyFile.readOnce(path, part, fileOffset);
+        access(into, offset, readStaged, keptData::read, spill::read);
     }
 
     /** Creates the files of a range at their full size, unless one of them is kept. */
@@ -159,32 +134,23 @@ final class StagedBody {
         }
     }
 
-    private void access(ByteBuffer buffer, long offset, Access access) throws IOException {
+    private void access(ByteBuffer buffer, long offset, FileAccess inStaged, FileAccess inKept, BodyRange.Gap inSpill)
+            throws IOException {
+        BodyRange.FilePart inFile = (file, fileOffset, part) -> {
+            if (kept.get(file.number())) inKept.accept(locate(file, areKeptLinked), file, fileOffset, part);
+            else if (written.selects(file)) inStaged.accept(locate(file, /* isStaged= */ true), file, fileOffset, part);
+            else inSpill.accept(file.bodyOffset() + fileOffset, part);
+        };
         lock.readLock().lock();
         try {
-            BodyRange.split(index, offset, buffer, new BodyRange.Visitor() {
-                @Override
-                public void file(TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
-                    if (kept.get(file.number()))
-                        access.kept(
-                                BodyRange.locate(index, areKeptLinked && !isAtTarget ? content : target, file),
-                                file,
-                                fileOffset,
-                                part);
-                    else if (!written.selects(file)) access.other(file.bodyOffset() + fileOffset, part);
-                    else
-                        access.staged(
-                                BodyRange.locate(index, isAtTarget ? target : content, file), file, fileOffset, part);
-                }
-
-                @Override
-                public void padding(long bodyOffset, ByteBuffer part) throws IOException {
-                    access.other(bodyOffset, part);
-                }
-            });
+            BodyRange.split(index, offset, buffer, inFile, inSpill);
         } finally {
             lock.readLock().unlock();
         }
+    }
+
+    private Path locate(TreeEntry.File file, boolean isStaged) {
+        return BodyRange.locate(index, isStaged && !isAtTarget ? content : target, file);
     }
 
     private synchronized boolean wasCreated(TreeEntry.File file) {
