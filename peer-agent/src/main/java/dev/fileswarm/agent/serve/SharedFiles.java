@@ -148,9 +148,9 @@ public final class SharedFiles implements AutoCloseable {
         Optional<SharedEntry> offered = catalogue
                 .shared(path)
                 .filter(former -> former.isOffered() && former.content().equals(finished.content()));
-        SharedEntry entry = share(
-                new SharedEntry(path, name, finished.content(), stamp, Optional.empty(), offered.isPresent()),
-                manifest);
+        SharedEntry entry =
+                new SharedEntry(path, name, finished.content(), stamp, Optional.empty(), offered.isPresent());
+        shareAll(List.of(new HashedEntry(entry, manifest)));
         if (offered.filter(SharedEntry::isAway).isPresent())
             listener.back(entry); // the tracker has heard that it is gone
         return entry;
@@ -177,11 +177,6 @@ public final class SharedFiles implements AutoCloseable {
         } finally {
             hashing.release();
         }
-    }
-
-    private SharedEntry share(SharedEntry entry, Manifest manifest) {
-        shareAll(List.of(new HashedEntry(entry, manifest)));
-        return entry;
     }
 
     private void shareAll(List<HashedEntry> files) {

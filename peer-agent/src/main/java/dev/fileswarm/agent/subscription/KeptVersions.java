@@ -229,26 +229,19 @@ final class KeptVersions {
 
     private Version add(ArtifactVersion wanted, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
+        String file = null;
+        if (wanted.files() == 1) {
+            try (TreeIndex index = TreeIndex.open(store.indexOf(wanted, FetchOptions.DEFAULT, downloader))) {
+                if (index.isSingleFile()) file = index.files().iterator().next().path();
+            }
+        }
         Version version = new Version(
                 wanted.number(),
                 wanted.tree(),
                 wanted.body(),
-                null,
+                file,
                 Condition.INCOMPLETE,
                 wanted.scope().toStored());
-        if (wanted.files() == 1) {
-            try (TreeIndex index = TreeIndex.open(store.indexOf(wanted, FetchOptions.DEFAULT, downloader))) {
-                String file =
-                        index.isSingleFile() ? index.files().iterator().next().path() : null;
-                version = new Version(
-                        wanted.number(),
-                        wanted.tree(),
-                        wanted.body(),
-                        file,
-                        Condition.INCOMPLETE,
-                        wanted.scope().toStored());
-            }
-        }
         folder.save(folder.state().with(version));
         return version;
     }

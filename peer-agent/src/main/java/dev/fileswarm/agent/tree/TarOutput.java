@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Turns the chunks of a body, written in order, into a POSIX (pax) tar stream of the selected entries. A file whose id is wrong
  * fails before its last byte is passed on, so a reader sees a truncated archive.
  *
- * <p>Only {@link #finish} ends the archive. The destination is never closed. Not thread-safe.
+ * <p>Only {@link #finish} ends the archive and flushes it. The destination is never closed. Not thread-safe.
  */
 public final class TarOutput extends OutputStream {
     private static final int BUFFER_BYTES = 128 * 1024;
@@ -46,6 +46,9 @@ public final class TarOutput extends OutputStream {
 
     /** The body offset of the next byte. */
     private long position;
+
+    /** The file whose bytes did not match its id, if a write has found one. */
+    private volatile TreeEntry.@Nullable File mismatched;
 
     /**
      * @param chunks the chunks that will be written, which must include {@link PathFilter#chunksOf}
@@ -97,12 +100,13 @@ public final class TarOutput extends OutputStream {
         if (current != null)
             throw new EOFException("the body ended before the end of " + TreePaths.quote(current.path()));
         tar.finish();
-        flush();
+        buffered.flush();
     }
 
-    @Override
-    public void flush() throws IOException {
-        buffered.flush();
+    /** Fails if a write has found a wrong file id. Any thread may call this. */
+    public void requireValidIndex() throws InvalidIndexException {
+        TreeEntry.File file = mismatched;
+        if (file != null) throw InvalidIndexException.wrongFileId(file);
     }
 
     /** Passes on bytes of the current file, or drops bytes that no selected file has. Returns how many it took. */
@@ -113,7 +117,10 @@ public final class TarOutput extends OutputStream {
         int count = (int) Math.min(length, file.bodyEnd() - position);
         boolean endsFile = position + count == file.bodyEnd();
         hasher.update(bytes, offset, count);
-        if (endsFile && !hasher.finish().equals(file.content())) throw InvalidIndexException.wrongFileId(file);
+        if (endsFile && !hasher.finish().equals(file.content())) {
+            mismatched = file;
+            throw InvalidIndexException.wrongFileId(file);
+        }
         tar.write(bytes, offset, count);
         if (endsFile) advanceToNextFile();
         return count;

@@ -67,8 +67,12 @@ final class JobStore {
         else catalogue.download(entry, values, absent);
     }
 
+    /** Writes only a change, since every write waits for the disk. */
     void saveHasData(FetchRequest request, boolean hasData) {
-        put(DATA_KEY, request, hasData ? request.content() : null);
+        String content = hasData ? request.content() : null;
+        if (Objects.equals(content, get(DATA_KEY, request))) return;
+        if (content == null) catalogue.change(Map.of(), Set.of(key(DATA_KEY, request)));
+        else catalogue.value(key(DATA_KEY, request), content);
     }
 
     void delete(FetchRequest request) {
@@ -136,13 +140,6 @@ final class JobStore {
 
     private @Nullable String get(String prefix, FetchRequest request) {
         return catalogue.value(key(prefix, request)).orElse(null);
-    }
-
-    /** Writes only a changed value, since every write waits for the disk. Null deletes the value. */
-    private void put(String prefix, FetchRequest request, @Nullable String value) {
-        if (Objects.equals(value, get(prefix, request))) return;
-        if (value == null) catalogue.change(Map.of(), Set.of(key(prefix, request)));
-        else catalogue.value(key(prefix, request), value);
     }
 
     private static String key(String prefix, FetchRequest request) {

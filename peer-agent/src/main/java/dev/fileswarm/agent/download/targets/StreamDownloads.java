@@ -78,14 +78,14 @@ public final class StreamDownloads {
             download.requireAcceptable(index);
             FileProgress files = new FileProgress(index, download.filter());
             ChunkSet wanted = download.filter().chunksOf(index);
-            TarSink tar = index.isSingleFile()
+            TarOutput tar = index.isSingleFile()
                     ? null
-                    : new TarSink(new TarOutput(index, download.filter(), wanted, request.fileName(), out));
+                    : new TarOutput(index, download.filter(), wanted, request.fileName(), out);
             FetchReport report;
             try {
                 report = streamChunks(request, wanted, tar == null ? out : tar, listener, files);
             } catch (AgentException e) {
-                if (tar != null) tar.requireValidIndex();
+                if (tar != null) tar.requireValidIndex(); // the engine reports any failed write as a closed output
                 throw e;
             }
             if (tar != null) tar.finish();

@@ -18,7 +18,6 @@ import dev.fileswarm.agent.tree.TreeId;
 import dev.fileswarm.agent.tree.TreeIndex;
 import dev.fileswarm.agent.tree.TreePaths;
 import dev.fileswarm.agent.tree.reuse.CutList;
-import dev.fileswarm.agent.tree.staging.TreeSelection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,8 +25,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The tree of a request, with its text fields parsed. Its destination is not part of this. */
 @NullMarked
-record TreeDownload(
-        ContentId body, TreeRequest tree, FetchOptions options, TreeSelection selection, PathFilter filter) {
+record TreeDownload(ContentId body, TreeRequest tree, FetchOptions options, TreeId id, PathFilter filter) {
     /** Fails if the request is malformed. */
     static TreeDownload of(FetchRequest.Tree request) throws AgentException {
         return of(request.content(), request.tree(), request.options());
@@ -40,9 +38,9 @@ record TreeDownload(
 
     private static TreeDownload of(String bodyId, TreeRequest tree, FetchOptions options) throws AgentException {
         ContentId body = Plans.content(bodyId);
-        TreeSelection selection = new TreeSelection(parseId(tree.id()), tree.include(), tree.exclude());
+        TreeId id = parseId(tree.id());
         try {
-            return new TreeDownload(body, tree, options, selection, selection.filter());
+            return new TreeDownload(body, tree, options, id, PathFilter.of(tree.include(), tree.exclude()));
         } catch (IllegalArgumentException e) {
             throw TreeProblems.badPattern(e);
         }
@@ -61,16 +59,12 @@ record TreeDownload(
         return new ScopedContent(content, tree.scope());
     }
 
-    TreeId id() {
-        return selection.id();
-    }
-
     /** The id of the version's cut list. One that is malformed or too long for the body is ignored. */
     Optional<ContentId> cutList() {
         try {
             return Optional.ofNullable(tree.cuts())
                     .map(ContentId::parse)
-                    .filter(id -> id.sizeBytes() <= CutList.maxSizeBytes(body.sizeBytes()));
+                    .filter(list -> list.sizeBytes() <= CutList.maxSizeBytes(body.sizeBytes()));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

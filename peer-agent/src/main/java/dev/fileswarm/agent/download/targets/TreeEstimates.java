@@ -38,7 +38,7 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
                             .map(MetadataSource::file)
                     : Optional.empty());
             long fetchBytes = local.missingBytes(update.needed().chunksOf(index));
-            UpdatePlan plan = update.plan().orElse(null);
+            UpdatePlan plan = update.plan();
             return plan == null
                     ? new FetchEstimate(
                             target, sizeBytes, fetchBytes, new FileProgress(index, download.filter()).total(), 0)

@@ -157,8 +157,7 @@ final class TreeTarget implements JobTarget {
         seeder.forgetDeleted(request.target());
         ChunkSet needed = arrival.present().chunksOf(arrival.index());
         FileProgress files = new FileProgress(arrival.index(), arrival.present());
-        PartOpener opener = new StagingOpener(
-                request, indexes, update.untouched(), update.links().orElse(null));
+        PartOpener opener = new StagingOpener(request, indexes, update.untouched(), update.links());
         PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
         List<Library.Registration> served = new ArrayList<>();
         boolean isPlacing = false;
@@ -209,8 +208,7 @@ final class TreeTarget implements JobTarget {
             throws IOException, InterruptedException {
         StagedTree staged = (StagedTree) part.data();
         Manifest manifest = part.manifest().orElseThrow();
-        staged.complete(
-                manifest, update.plan().orElse(null), request.destination().umask(), (_, _) -> job.requireWanted());
+        staged.complete(manifest, update.plan(), request.destination().umask(), (_, _) -> job.requireWanted());
         update.beginReplacing();
         part.finish(request.destination().force(), needed);
         // The tree is in place, so it gets its record even if the download was cancelled during the sync.

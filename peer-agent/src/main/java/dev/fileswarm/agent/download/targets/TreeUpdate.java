@@ -135,12 +135,14 @@ final class TreeUpdate implements AutoCloseable {
         return isUpToDate;
     }
 
-    Optional<UpdatePlan> plan() {
-        return Optional.ofNullable(plan);
+    @Nullable
+    UpdatePlan plan() {
+        return plan;
     }
 
-    Optional<LinkPlan> links() {
-        return Optional.ofNullable(links);
+    @Nullable
+    LinkPlan links() {
+        return links;
     }
 
     UntouchedFiles untouched() {

@@ -13,20 +13,10 @@ final class CopyHandle {
     private static final Logger log = LoggerFactory.getLogger(CopyHandle.class);
 
     /** Keeps the copy open until it is closed. */
-    final class Lease implements AutoCloseable {
-        private final OpenCopy copy;
-
-        private Lease(OpenCopy copy) {
-            this.copy = copy;
-        }
-
-        OpenCopy copy() {
-            return copy;
-        }
-
+    record Lease(OpenCopy copy, CopyHandle handle) implements AutoCloseable {
         @Override
         public void close() {
-            release();
+            handle.release();
         }
     }
 
@@ -53,7 +43,7 @@ final class CopyHandle {
         if (isClosed) throw new ChunkWithdrawnException();
         if (open == null) open = OpenCopy.open(copy, root, folder);
         leases++;
-        return new Lease(open);
+        return new Lease(open, this);
     }
 
     private synchronized void release() {

@@ -15,19 +15,15 @@ import java.util.Optional;
 /** A served copy of a tree, kept open while a download draws on it. Thread-safe. */
 public final class LeasedCopy implements HeldTree, AutoCloseable {
     private final SharedTree tree;
-    private final TreeCopy record;
-    private final CopyFolder folder;
     private final CopyHandle.Lease lease;
 
     LeasedCopy(SharedTree tree, CopyHandle.Lease lease) {
         this.tree = tree;
-        this.folder = tree.folder();
-        this.record = tree.copy();
         this.lease = lease;
     }
 
     public TreeCopy record() {
-        return record;
+        return tree.copy();
     }
 
     public BaseContent bodyAsBase() {
@@ -44,14 +40,14 @@ public final class LeasedCopy implements HeldTree, AutoCloseable {
 
     /** Describes this copy for an update to a tree. An unfinished update to another tree makes the record inaccurate. */
     public FormerVersion asFormerVersion(TreeId next) throws IOException {
-        boolean isSettled = folder.begunUpdates().stream().allMatch(next.toString()::equals);
-        PathFilter downloaded = PathFilter.of(record.include(), record.exclude());
+        boolean isSettled = tree.folder().begunUpdates().stream().allMatch(next.toString()::equals);
+        PathFilter downloaded = PathFilter.of(record().include(), record().exclude());
         return lease.copy().asFormerVersion(entry -> isSettled && downloaded.selects(entry));
     }
 
     /** Records durably that files of another tree are about to replace those of this copy. */
     public void beginUpdate(TreeId next) throws IOException {
-        folder.addBegunUpdate(next.toString());
+        tree.folder().addBegunUpdate(next.toString());
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class StagedTree implements PartData {
         this.written = untouched.written(selection.filter());
         this.index = index;
         this.body = new StagedBody(staging, target, index, selection.filter(), untouched, keptData);
-        this.blockHashes = BlockHashFile.open(staging.blockHashes());
+        this.blockHashes = BlockHashFile.open(staging.metadata().blockHashes());
     }
 
     /**
@@ -121,7 +121,7 @@ public final class StagedTree implements PartData {
 
     /** The block hashes and identities, from {@link #finish} until {@link #close}. It has no index. */
     public TreeMetadata metadata() {
-        return new TreeMetadata(staging.path());
+        return staging.metadata();
     }
 
     @Override
@@ -184,7 +184,7 @@ public final class StagedTree implements PartData {
             throw BlockHashRepair.rehash(blockHashes, manifest, chunks, this::read, progress) ? e : changed();
         }
         if (mask != null && !index.isSingleFile()) mask.applyToFolder(staging.content());
-        try (FileIdentityTable identities = FileIdentityTable.open(staging.identities())) {
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
             ParallelMap.run(written.entriesOf(index), entry -> completeEntry(entry, mask), (entry, identity) -> {
                 if (entry instanceof TreeEntry.File file) identities.put(file.number(), identity.orElseThrow());
             });
@@ -238,7 +238,7 @@ public final class StagedTree implements PartData {
     }
 
     private void apply(UpdatePlan update) throws IOException {
-        try (FileIdentityTable identities = FileIdentityTable.open(staging.identities())) {
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
             update.requireCurrent(identities);
         }
         TreePlacement.update(index, update, staging, umask);
@@ -248,7 +248,7 @@ public final class StagedTree implements PartData {
 
     /** Moving a file changes its ctime. A file that has changed in any other way keeps its old identity, and is suspect. */
     private void updateChangeTimes() throws IOException {
-        try (FileIdentityTable identities = FileIdentityTable.open(staging.identities())) {
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
             for (TreeEntry.File file : index.files()) {
                 Path path = BodyRange.locate(index, target, file);
                 if (!needed.selects(file) || !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) continue;

@@ -76,12 +76,8 @@ record StagingFolder(Path path, boolean isResumed) {
         return path.resolve("content");
     }
 
-    Path blockHashes() {
-        return new TreeMetadata(path).blockHashes();
-    }
-
-    Path identities() {
-        return new TreeMetadata(path).identities();
+    TreeMetadata metadata() {
+        return new TreeMetadata(path);
     }
 
     Path untouched() {
