@@ -56,9 +56,7 @@ record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder fo
         if (chunks.isEmpty()) return;
         ChunkLayout layout = index.body().layout();
         long start = layout.chunkOffset(new ChunkIndex(chunks.nextFrom(0)));
-        long lengthBytes = chunks.indexes()
-                .mapToLong(chunk -> layout.chunkLength(new ChunkIndex(chunk)))
-                .sum();
+        long lengthBytes = layout.lengthOf(chunks);
         reader.copy(new ScopedContent(index.body(), version.scope()), start, lengthBytes, tar::write);
     }
 

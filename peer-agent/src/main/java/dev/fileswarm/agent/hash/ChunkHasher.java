@@ -34,7 +34,7 @@ public final class ChunkHasher {
         this.chunkHeight = MerkleTree.chunkHeight(layout);
         this.partHeight = MerkleTree.heightFor(units.unitBlocks());
         this.hashes = new byte[layout.chunkCount() * Digest.BYTES];
-        this.progress = new ProgressCounter(totalBytes(layout, chunks), listener);
+        this.progress = new ProgressCounter(layout.lengthOf(chunks), listener);
     }
 
     /**
@@ -99,11 +99,5 @@ public final class ChunkHasher {
             byte[] root = chunk.reduce(partHeight, chunkHeight, blockHasher.sha256());
             System.arraycopy(root, 0, hashes, chunk.index().value() * Digest.BYTES, Digest.BYTES);
         }
-    }
-
-    private static long totalBytes(ChunkLayout layout, ChunkSet chunks) {
-        return chunks.indexes()
-                .mapToLong(index -> layout.chunkLength(new ChunkIndex(index)))
-                .sum();
     }
 }

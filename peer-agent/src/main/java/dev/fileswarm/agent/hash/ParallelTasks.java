@@ -2,6 +2,7 @@ package dev.fileswarm.agent.hash;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -55,5 +56,12 @@ public final class ParallelTasks {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /** The same for the tasks of an iterator. */
+    public static <T> void run(String threadName, Iterator<T> tasks, Supplier<Worker<T>> newWorker)
+            throws IOException, InterruptedException {
+        Source<T> source = () -> tasks.hasNext() ? tasks.next() : null;
+        run(threadName, source, newWorker);
     }
 }

@@ -127,6 +127,11 @@ public record ChunkLayout(long sizeBytes, Kind kind, long parameter) {
         return Math.min((long) run.endBlock() * BLOCK_BYTES, chunkLength(run.chunk())) - start;
     }
 
+    /** The bytes of these chunks together. */
+    public long lengthOf(ChunkSet chunks) {
+        return chunks.stream().mapToLong(this::chunkLength).sum();
+    }
+
     /** Bytes in those of the blocks that the chunk has. */
     public long lengthOf(ChunkIndex chunk, BitSet blocks) {
         int count = blockCount(chunk);

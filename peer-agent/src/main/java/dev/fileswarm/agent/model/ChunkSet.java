@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.model;
 
 import java.util.BitSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A set of the chunks of one content, such as those a peer holds. Mutable; not thread-safe.
@@ -113,6 +115,18 @@ public final class ChunkSet {
     /** The chunks' numbers, rising. */
     public IntStream indexes() {
         return bits.stream();
+    }
+
+    /** The chunks, in ascending order. */
+    public Stream<ChunkIndex> stream() {
+        return indexes().mapToObj(ChunkIndex::new);
+    }
+
+    /** Returns a new set of the chunks that pass a test. */
+    public ChunkSet filter(Predicate<ChunkIndex> test) {
+        ChunkSet passed = none(chunkCount);
+        stream().filter(test).forEach(passed::add);
+        return passed;
     }
 
     public ChunkSet copy() {

@@ -278,10 +278,6 @@ final class PartChunks {
 
     /** The hashes of blocks as they lie on the disk. */
     byte[] blockHashes(BlockRun run) throws IOException {
-        byte[] hashes = new byte[Math.multiplyExact(run.blockCount(), Digest.BYTES)];
-        try (BlockHasher hasher = BlockHasher.borrow()) {
-            hasher.hash(file::read, layout.offsetOf(run), layout.lengthOf(run), hashes);
-        }
-        return hashes;
+        return BlockHasher.hashesOf(file::read, layout, run);
     }
 }

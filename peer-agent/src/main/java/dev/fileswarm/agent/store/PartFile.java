@@ -218,7 +218,7 @@ public final class PartFile implements AutoCloseable {
         synchronized (stateLock) {
             try {
                 if (!unchecked.isEmpty()) {
-                    checking.hashed(0, lengthOf(unchecked));
+                    checking.hashed(0, content.layout().lengthOf(unchecked));
                     chunks.check(unchecked, proven, checking);
                     unchecked = ChunkSet.none(unchecked.chunkCount());
                     flusher.dirty();
@@ -292,24 +292,19 @@ public final class PartFile implements AutoCloseable {
         missing.removeAll(held());
         Path folder = names.data().getParent();
         try {
-            long missingBytes = lengthOf(missing);
+            long missingBytes = content.layout().lengthOf(missing);
             long writtenBytes = missing.indexes()
                     .mapToLong(index -> content.layout().lengthOf(new ChunkIndex(index), map.blocks(index)))
                     .sum();
             if (!PlainFiles.hasRoom(folder, missingBytes - writtenBytes)) {
                 // A file system without sparse files, such as exFAT, has already allocated the missing chunks.
-                long allocatedBytes = DiskUsage.allocatedBytes(names.data()) - lengthOf(held());
+                long allocatedBytes = DiskUsage.allocatedBytes(names.data())
+                        - content.layout().lengthOf(held());
                 PlainFiles.requireRoom(folder, missingBytes - Math.max(writtenBytes, allocatedBytes));
             }
         } catch (IOException e) {
             throw Failures.of(e, "download into", folder);
         }
-    }
-
-    private long lengthOf(ChunkSet some) {
-        return some.indexes()
-                .mapToLong(index -> content.layout().chunkLength(new ChunkIndex(index)))
-                .sum();
     }
 
     /** Whether all blocks of the chunk came, and are not what its hash says. */

@@ -13,7 +13,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Arrays;
 
 /** The hashes of a body's 16 KiB blocks on disk, 32 bytes each in block order. Thread-safe, and unaffected by interrupts. */
 public final class BlockHashFile implements Closeable {
@@ -64,7 +63,7 @@ public final class BlockHashFile implements Closeable {
             int offset = (int) (position % BATCH_BLOCKS) * Digest.BYTES;
             if (offset == 0) batch = read(position, BATCH_BLOCKS);
             position++;
-            return Digest.of(Arrays.copyOfRange(batch, offset, offset + Digest.BYTES));
+            return Digest.of(batch, offset);
         }
     }
 

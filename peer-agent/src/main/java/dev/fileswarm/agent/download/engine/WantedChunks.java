@@ -80,8 +80,6 @@ final class WantedChunks {
 
     private long bytesOf(ChunkSet chunks) {
         if (chunks.isComplete()) return layout.sizeBytes();
-        return chunks.indexes()
-                .mapToLong(chunk -> layout.chunkLength(new ChunkIndex(chunk)))
-                .sum();
+        return layout.lengthOf(chunks);
     }
 }

@@ -4,7 +4,6 @@ import dev.fileswarm.agent.delta.BaseContent;
 import dev.fileswarm.agent.download.engine.DownloadPlan;
 import dev.fileswarm.agent.download.engine.DownloadSummary;
 import dev.fileswarm.agent.download.engine.DownloadTarget;
-import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -38,12 +37,7 @@ record DeltaTransfer(Transfers transfers, PartFile part, JobControl job, AgentLi
         List<DownloadSummary> rounds = new ArrayList<>();
         AgentListener phase = MetadataPhase.of("index", part.content(), listener);
         while (rounds.size() < HEADER_ROUNDS) {
-            ChunkSet missing = ChunkSet.none(plan.wanted().chunkCount());
-            aligner.headerChunks(arrived())
-                    .indexes()
-                    .filter(plan.wanted()::contains)
-                    .mapToObj(ChunkIndex::new)
-                    .forEach(missing::add);
+            ChunkSet missing = aligner.headerChunks(arrived()).filter(plan.wanted()::contains);
             missing.removeAll(part.held());
             if (missing.isEmpty()) break;
             DownloadPlan headers = plan.chunks(missing).against(aligner.align(arrived()));

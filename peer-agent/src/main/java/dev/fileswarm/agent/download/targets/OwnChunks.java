@@ -29,17 +29,14 @@ record OwnChunks(Library library) {
     void copy(ChunkSet wanted, PartFile part, AgentListener listener) throws IOException, InterruptedException {
         ContentSource own = library.find(part.content(), part.scope()).orElse(null);
         if (own == null) return;
-        ChunkSet chunks = own.held().copy();
+        ChunkSet chunks = own.held().filter(wanted::contains);
         chunks.removeAll(part.held());
-        for (int chunk : chunks.indexes().toArray()) {
-            if (!wanted.contains(chunk)) chunks.remove(new ChunkIndex(chunk));
-        }
         if (chunks.isEmpty() || !provideManifest(part)) return;
         part.requireRoom(wanted);
         listener.on(new AgentEvent.Note("copying from a local file with the same content"));
         String name = part.finalPath().getFileName().toString();
         LocalFill.run((into, offset) -> read(own, into, offset), part, chunks, new HashingEvents(name, listener));
-        if (chunks.indexes().mapToObj(ChunkIndex::new).anyMatch(part::isCorrupt)) own.doubted();
+        if (chunks.stream().anyMatch(part::isCorrupt)) own.doubted();
     }
 
     private static void read(ContentSource own, ByteBuffer into, long offset) throws IOException {

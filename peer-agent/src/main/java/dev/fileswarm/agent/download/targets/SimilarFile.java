@@ -100,13 +100,10 @@ final class SimilarFile {
             throws IOException, InterruptedException {
         ChunkLayout layout = part.content().layout();
         long sizeBytes = Files.size(path);
-        ChunkSet candidates = wanted.copy();
+        ChunkSet candidates =
+                wanted.filter(chunk -> layout.chunkOffset(chunk) + layout.chunkLength(chunk) <= sizeBytes);
         candidates.removeAll(part.held());
         candidates.removeAll(part.partial());
-        for (int number : candidates.indexes().toArray()) {
-            ChunkIndex chunk = new ChunkIndex(number);
-            if (layout.chunkOffset(chunk) + layout.chunkLength(chunk) > sizeBytes) candidates.remove(chunk);
-        }
         if (layout.sizeBytes() <= ALWAYS_COMPARED_BYTES) return candidates;
 
         Manifest manifest = part.manifest().orElseThrow();
@@ -116,8 +113,6 @@ final class SimilarFile {
                 .indexes()
                 .filter(number -> manifest.hashOf(new ChunkIndex(number)).matches(hashes, number * Digest.BYTES))
                 .forEach(number -> near.set(Math.max(0, number - NEAR_CHUNKS), number + NEAR_CHUNKS + 1));
-        ChunkSet chosen = ChunkSet.none(layout.chunkCount());
-        candidates.indexes().filter(near::get).mapToObj(ChunkIndex::new).forEach(chosen::add);
-        return chosen;
+        return candidates.filter(chunk -> near.get(chunk.value()));
     }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,8 +100,7 @@ final class ChangedFiles {
         long totalBytes =
                 spans.stream().mapToLong(span -> span.end() - span.start()).sum();
         ProgressCounter progress = new ProgressCounter(totalBytes, listener);
-        Iterator<Chunker.Span> rest = spans.iterator();
-        ParallelTasks.<Chunker.Span>run("cut", () -> rest.hasNext() ? rest.next() : null, () -> {
+        ParallelTasks.run("cut", spans.iterator(), () -> {
             Chunker chunker = new Chunker();
             return span -> {
                 searchIn(span, chunker);

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,8 +112,7 @@ public final class CutListWriter {
     }
 
     private void flush() throws IOException, InterruptedException {
-        Iterator<Part> parts = batch.iterator();
-        ParallelTasks.<Part>run("cut", () -> parts.hasNext() ? parts.next() : null, () -> {
+        ParallelTasks.run("cut", batch.iterator(), () -> {
             Chunker chunker = new Chunker();
             return part -> part.producer().write(chunker, new DataOutputStream(part.records()));
         });

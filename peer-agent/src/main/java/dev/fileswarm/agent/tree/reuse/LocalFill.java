@@ -15,7 +15,6 @@ import dev.fileswarm.agent.tree.staging.KeptFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -70,12 +69,8 @@ public final class LocalFill {
     private void run(ChunkSet wanted, HashProgress listener) throws IOException, InterruptedException {
         ChunkSet missing = wanted.copy();
         missing.removeAll(part.held());
-        List<ChunkIndex> chunks = missing.indexes().mapToObj(ChunkIndex::new).toList();
-        ProgressCounter progress = new ProgressCounter(
-                chunks.stream().mapToLong(layout::chunkLength).sum(), listener);
-        Iterator<ChunkIndex> rest = chunks.iterator();
-
-        ParallelTasks.<ChunkIndex>run("reuse", () -> rest.hasNext() ? rest.next() : null, () -> chunk -> {
+        ProgressCounter progress = new ProgressCounter(layout.lengthOf(missing), listener);
+        ParallelTasks.run("reuse", missing.stream().iterator(), () -> chunk -> {
             if (!adoptKept(chunk)) copy(chunk);
             progress.add(layout.chunkLength(chunk));
         });

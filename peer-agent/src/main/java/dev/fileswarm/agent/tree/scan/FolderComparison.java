@@ -128,7 +128,7 @@ public final class FolderComparison {
         Iterator<TreeEntry.File> small = toHash.stream()
                 .filter(file -> file.sizeBytes() < SPLIT_FILE_BYTES)
                 .iterator();
-        ParallelTasks.<TreeEntry.File>run("compare", () -> small.hasNext() ? small.next() : null, () -> {
+        ParallelTasks.run("compare", small, () -> {
             StreamHasher hasher = new StreamHasher();
             return file -> compareContent(file, hashWhole(file, hasher));
         });

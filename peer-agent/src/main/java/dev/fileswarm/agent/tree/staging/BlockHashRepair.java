@@ -6,15 +6,14 @@ import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.hash.MerkleTree;
 import dev.fileswarm.agent.hash.ParallelTasks;
 import dev.fileswarm.agent.hash.ProgressCounter;
+import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
 import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.model.Manifest;
 import dev.fileswarm.agent.tree.BlockHashFile;
 import java.io.IOException;
-import java.util.Iterator;
 
 /** Computes the block hashes of a body that were not recorded when their chunk arrived. */
 public final class BlockHashRepair {
@@ -25,17 +24,10 @@ public final class BlockHashRepair {
             BlockHashFile hashes, ContentId body, ChunkSet chunks, BlockReader reader, HashProgress listener)
             throws IOException, InterruptedException {
         ChunkLayout layout = body.layout();
-        long totalBytes = chunks.indexes()
-                .mapToLong(chunk -> layout.chunkLength(new ChunkIndex(chunk)))
-                .sum();
-        ProgressCounter progress = new ProgressCounter(totalBytes, listener);
-        Iterator<ChunkIndex> rest = chunks.indexes().mapToObj(ChunkIndex::new).iterator();
-        ParallelTasks.<ChunkIndex>run("block-hashes", () -> rest.hasNext() ? rest.next() : null, () -> chunk -> {
-            byte[] computed = new byte[layout.blockCount(chunk) * Digest.BYTES];
-            try (BlockHasher hasher = BlockHasher.borrow()) {
-                hasher.hash(reader, layout.chunkOffset(chunk), layout.chunkLength(chunk), computed);
-            }
-            hashes.write(firstBlock(body, chunk), computed);
+        ProgressCounter progress = new ProgressCounter(layout.lengthOf(chunks), listener);
+        ParallelTasks.run("block-hashes", chunks.stream().iterator(), () -> chunk -> {
+            BlockRun blocks = new BlockRun(chunk, 0, layout.blockCount(chunk));
+            hashes.write(firstBlock(body, chunk), BlockHasher.hashesOf(reader, layout, blocks));
             progress.add(layout.chunkLength(chunk));
         });
     }

@@ -15,7 +15,6 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -62,9 +61,8 @@ public final class DiskSync {
                 && Native.syncfs(root)
                 && provesDurability(root)) return;
         // These are cheap after a syncfs that proves nothing. A failed one may be about another program's file.
-        Iterator<TreeEntry> entries = filter.entriesOf(index).iterator();
         try {
-            ParallelTasks.<TreeEntry>run("fsync", () -> entries.hasNext() ? entries.next() : null, () -> entry -> {
+            ParallelTasks.run("fsync", filter.entriesOf(index).iterator(), () -> entry -> {
                 Path path = BodyRange.locate(index, root, entry);
                 switch (entry) {
                     case TreeEntry.File _ -> SteadyFile.sync(path);
