@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.ReaderList;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -86,19 +87,12 @@ public final class Readers implements ReadersService {
     }
 
     private <T> T call(Reference artifact, Call<T> call) throws AgentException {
-        try {
-            return call.run(Objects.requireNonNullElse(artifact.owner(), self), artifact.name());
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
+        return TrackerProblems.explaining(
+                () -> call.run(Objects.requireNonNullElse(artifact.owner(), self), artifact.name()));
     }
 
     private static Reference parse(String artifact) throws AgentException {
-        try {
-            return Reference.parse(artifact);
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(ErrorCode.BAD_REFERENCE, String.valueOf(e.getMessage()), "write [OWNER/]NAME");
-        }
+        return UserInput.parse(() -> Reference.parse(artifact), ErrorCode.BAD_REFERENCE, "write [OWNER/]NAME");
     }
 
     private static AgentException listLost(Reference artifact) {

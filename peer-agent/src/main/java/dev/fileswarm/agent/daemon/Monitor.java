@@ -80,13 +80,9 @@ record Monitor(
 
     @Override
     public List<ArtifactVersion> artifacts() throws AgentException {
-        try {
-            return tracker.artifacts().latest(null, null, Integer.MAX_VALUE).stream()
-                    .map(ArtifactVersion::of)
-                    .toList();
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
+        return TrackerProblems.explaining(() -> tracker.artifacts().latest(null, null, Integer.MAX_VALUE).stream()
+                .map(ArtifactVersion::of)
+                .toList());
     }
 
     @Override

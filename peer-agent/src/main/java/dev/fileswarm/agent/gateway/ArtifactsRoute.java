@@ -7,6 +7,7 @@ import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreePaths;
@@ -146,13 +147,9 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
     }
 
     private static <T> T parse(Supplier<T> parser) throws AgentException {
-        try {
-            return parser.get();
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE,
-                    String.valueOf(e.getMessage()),
-                    "use /artifacts/OWNER/NAME/VERSION/PATH, such as /artifacts/anna/model/latest/config.json");
-        }
+        return UserInput.parse(
+                parser,
+                ErrorCode.BAD_REFERENCE,
+                "use /artifacts/OWNER/NAME/VERSION/PATH, such as /artifacts/anna/model/latest/config.json");
     }
 }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.SignedLink;
+import dev.fileswarm.agent.service.UserInput;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,15 +56,10 @@ public final class Links {
     }
 
     private List<String> versionScope(String artifact) throws AgentException, IOException {
-        Reference reference;
-        try {
-            reference = Reference.parse(artifact);
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE,
-                    String.valueOf(e.getMessage()),
-                    "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
-        }
+        Reference reference = UserInput.parse(
+                () -> Reference.parse(artifact),
+                ErrorCode.BAD_REFERENCE,
+                "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
         ArtifactVersion version = artifacts.resolveForLink(reference);
         return List.of(ArtifactsRoute.PREFIX, version.owner(), version.name(), "v" + version.number());
     }

@@ -48,13 +48,10 @@ public final class OfferedFiles {
 
     /** Returns the different contents under each offered name, sorted by name. */
     SortedMap<String, Set<ContentId>> list() throws AgentException {
-        try {
-            return Page.all(after -> tracker.offers(OfferFilter.ALL, after, Page.MAX_LIMIT)).stream()
-                    .collect(Collectors.groupingBy(
-                            Offer::name, TreeMap::new, Collectors.mapping(Offer::content, Collectors.toSet())));
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
+        return TrackerProblems.explaining(() ->
+                Page.all(after -> tracker.offers(OfferFilter.ALL, after, Page.MAX_LIMIT)).stream()
+                        .collect(Collectors.groupingBy(
+                                Offer::name, TreeMap::new, Collectors.mapping(Offer::content, Collectors.toSet()))));
     }
 
     private File lookUp(String word) throws AgentException, IOException {

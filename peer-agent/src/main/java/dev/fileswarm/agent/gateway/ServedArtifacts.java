@@ -14,7 +14,6 @@ import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.ProblemCode;
-import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -81,14 +80,11 @@ public final class ServedArtifacts {
 
     /** The artifacts of one owner, or of all. */
     List<ArtifactClient.Artifact> list(@Nullable PeerName owner) throws AgentException {
-        try {
-            return Page.all(after -> tracker.list(null, owner, null, after, Page.MAX_LIMIT)).stream()
-                    .filter(artifact -> !artifact.hasReaders()
-                            || isNamed(new Reference(artifact.owner(), artifact.name(), Reference.Tag.LATEST)))
-                    .toList();
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
+        return TrackerProblems.explaining(() ->
+                Page.all(after -> tracker.list(null, owner, null, after, Page.MAX_LIMIT)).stream()
+                        .filter(artifact -> !artifact.hasReaders()
+                                || isNamed(new Reference(artifact.owner(), artifact.name(), Reference.Tag.LATEST)))
+                        .toList());
     }
 
     /** Also replaces the failures that would reveal a hidden artifact: a missing tag, a halted rollout, a suggested name. */

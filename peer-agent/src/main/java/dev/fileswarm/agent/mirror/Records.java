@@ -8,7 +8,6 @@ import dev.fileswarm.agent.store.PrivateFiles;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.MirrorRecordClient;
-import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.DirectoryStream;
@@ -41,11 +40,7 @@ final class Records implements AutoCloseable {
     }
 
     private static Optional<MirrorRecord> ask(MirrorRecordClient tracker, Key key) throws AgentException {
-        try {
-            return tracker.find(key.mirror(), key.subject());
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
+        return TrackerProblems.explaining(() -> tracker.find(key.mirror(), key.subject()));
     }
 
     Optional<MirrorRecord> stored(PeerName mirror, MirrorRecord.Subject subject) throws IOException {

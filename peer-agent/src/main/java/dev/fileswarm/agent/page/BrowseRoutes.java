@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.LinkRequest;
+import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.tree.TreeDiff;
 import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
@@ -96,11 +97,7 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
     }
 
     private static List<ContentId> parse(List<String> ids) throws AgentException {
-        try {
-            return ids.stream().map(ContentId::parse).toList();
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(ErrorCode.BAD_CONTENT_ID, String.valueOf(e.getMessage()), "");
-        }
+        return UserInput.parse(() -> ids.stream().map(ContentId::parse).toList(), ErrorCode.BAD_CONTENT_ID, "");
     }
 
     private Readers readers(String artifact) throws AgentException, IOException {

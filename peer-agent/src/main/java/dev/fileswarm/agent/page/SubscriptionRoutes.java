@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.UserInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,13 +85,9 @@ record SubscriptionRoutes(SubscriptionsService subscriptions, PathGuard guard) {
     }
 
     private static Subscription parse(String reference, String folder) throws AgentException {
-        try {
-            return Subscription.of(reference, folder);
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE,
-                    String.valueOf(e.getMessage()),
-                    "write OWNER/NAME[:TAG], such as anna/model:stable");
-        }
+        return UserInput.parse(
+                () -> Subscription.of(reference, folder),
+                ErrorCode.BAD_REFERENCE,
+                "write OWNER/NAME[:TAG], such as anna/model:stable");
     }
 }

@@ -26,7 +26,6 @@ import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.PresenceListeners;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.transfer.PeerPool;
 import dev.fileswarm.agent.transfer.PoolListener;
 import dev.fileswarm.agent.transfer.PoolListeners;
@@ -195,7 +194,7 @@ public final class People implements PeopleService, AutoCloseable {
         }
         requireText(text);
         String id = UUID.randomUUID().toString();
-        ask(() -> {
+        TrackerProblems.explaining(() -> {
             tracker.send(id, peer, text);
             return null;
         });
@@ -206,7 +205,7 @@ public final class People implements PeopleService, AutoCloseable {
     public BroadcastReport broadcast(String text) throws AgentException {
         requireText(text);
         String id = UUID.randomUUID().toString();
-        BroadcastAnswer answer = ask(() -> tracker.broadcast(id, text));
+        BroadcastAnswer answer = TrackerProblems.explaining(() -> tracker.broadcast(id, text));
         history.addSent(ChatMessage.EVERYONE, text, /* isPrivate= */ false);
         return new BroadcastReport(answer.recipients(), answer.withheld());
     }
@@ -261,18 +260,6 @@ public final class People implements PeopleService, AutoCloseable {
     @Override
     public FileTable table() {
         return table.table();
-    }
-
-    private interface Question<T> {
-        T ask() throws TrackerException;
-    }
-
-    private static <T> T ask(Question<T> question) throws AgentException {
-        try {
-            return question.ask();
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
     }
 
     static PeerName name(String text) throws AgentException {

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.LookupService;
+import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.store.PlainFiles;
 import dev.fileswarm.agent.store.SafeFileName;
 import dev.fileswarm.agent.store.Spellings;
@@ -129,11 +130,7 @@ public final class TrackerLookups implements LookupService {
     }
 
     private static String wholeId(String text) throws AgentException {
-        try {
-            return ContentId.parse(text).toString();
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(ErrorCode.BAD_CONTENT_ID, String.valueOf(e.getMessage()), "copy the whole id");
-        }
+        return UserInput.parse(() -> ContentId.parse(text).toString(), ErrorCode.BAD_CONTENT_ID, "copy the whole id");
     }
 
     private void addByName(Map<String, OfferedFile> found, String text, @Nullable String owner)

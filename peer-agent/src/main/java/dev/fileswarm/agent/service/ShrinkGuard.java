@@ -45,11 +45,7 @@ public final class ShrinkGuard {
 
     /** Like {@link #check(PushRequest, ScanSummary, SignedVersion)}, with the current version from the tracker. */
     public @Nullable String check(PushRequest request, ScanSummary scan) throws AgentException {
-        try {
-            return check(request, scan, current(request));
-        } catch (TrackerException e) {
-            throw TrackerProblems.of(e);
-        }
+        return TrackerProblems.explaining(() -> check(request, scan, current(request)));
     }
 
     /**

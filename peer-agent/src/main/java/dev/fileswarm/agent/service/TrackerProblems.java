@@ -18,6 +18,20 @@ public final class TrackerProblems {
 
     private TrackerProblems() {}
 
+    /** Work that makes requests to the tracker. */
+    public interface Call<T> {
+        T make() throws TrackerException, AgentException;
+    }
+
+    /** Makes the call, and turns a failure of the tracker into an error for the user. */
+    public static <T> T explaining(Call<T> call) throws AgentException {
+        try {
+            return call.make();
+        } catch (TrackerException e) {
+            throw of(e);
+        }
+    }
+
     public static AgentException of(TrackerException failure) {
         return switch (failure) {
             case TrackerProblemException problem ->

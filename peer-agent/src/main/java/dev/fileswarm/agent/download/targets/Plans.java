@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.store.PartFile;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -61,10 +62,6 @@ final class Plans {
     }
 
     static ContentId content(String id) throws AgentException {
-        try {
-            return ContentId.parse(id);
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(ErrorCode.BAD_CONTENT_ID, e.getMessage(), "copy the whole id");
-        }
+        return UserInput.parse(() -> ContentId.parse(id), ErrorCode.BAD_CONTENT_ID, "copy the whole id");
     }
 }

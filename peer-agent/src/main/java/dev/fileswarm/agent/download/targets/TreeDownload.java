@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.service.TreeReport;
 import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.tree.PathFilter;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreeId;
@@ -38,19 +39,11 @@ record TreeDownload(ContentId body, TreeRequest tree, FetchOptions options, Tree
 
     private static TreeDownload of(String bodyId, TreeRequest tree, FetchOptions options) throws AgentException {
         ContentId body = Plans.content(bodyId);
-        TreeId id = parseId(tree.id());
+        TreeId id = UserInput.parse(() -> TreeId.parse(tree.id()), ErrorCode.BAD_CONTENT_ID, "copy the whole id");
         try {
             return new TreeDownload(body, tree, options, id, PathFilter.of(tree.include(), tree.exclude()));
         } catch (IllegalArgumentException e) {
             throw TreeProblems.badPattern(e);
-        }
-    }
-
-    private static TreeId parseId(String text) throws AgentException {
-        try {
-            return TreeId.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(ErrorCode.BAD_CONTENT_ID, String.valueOf(e.getMessage()), "copy the whole id");
         }
     }
 

@@ -18,6 +18,7 @@ import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.store.LeftFile;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tree.BlockHashFile;
@@ -148,14 +149,8 @@ public final class TreePublisher {
     }
 
     private static PushTarget parseTarget(String name) throws AgentException {
-        try {
-            return PushTarget.parse(name);
-        } catch (IllegalArgumentException e) {
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE,
-                    String.valueOf(e.getMessage()),
-                    "give another name: fileswarm push PATH NAME");
-        }
+        return UserInput.parse(
+                () -> PushTarget.parse(name), ErrorCode.BAD_REFERENCE, "give another name: fileswarm push PATH NAME");
     }
 
     private static Path resolveSource(Path path) throws AgentException, IOException {
