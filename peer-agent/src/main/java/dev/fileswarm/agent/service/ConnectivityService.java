@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.model.Count;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +24,7 @@ public interface ConnectivityService {
         private static final int MAX_NAMED = 3;
 
         public String describeUnreachable() {
-            String names = unreachable.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
-            return names
-                    + (unreachable.size() > MAX_NAMED ? " and " + (unreachable.size() - MAX_NAMED) + " more" : "")
+            return Count.listed(unreachable.stream(), unreachable.size(), MAX_NAMED)
                     + (untried > 0 ? " (" + untried + " not tried)" : "");
         }
     }

@@ -103,10 +103,6 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
 
     /** The first few names, and how many more there are. */
     public static String names(List<Subscriber> some) {
-        String named = some.stream()
-                .limit(MAX_NAMED)
-                .map(subscriber -> subscriber.peer().value())
-                .collect(Collectors.joining(", "));
-        return some.size() <= MAX_NAMED ? named : named + " and " + (some.size() - MAX_NAMED) + " more";
+        return Count.listed(some.stream().map(subscriber -> subscriber.peer().value()), some.size(), MAX_NAMED);
     }
 }

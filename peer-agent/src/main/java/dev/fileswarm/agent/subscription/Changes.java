@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.subscription;
 
+import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.tree.TreeEntry;
 import dev.fileswarm.agent.tree.TreePaths;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * How the folder of a version differs from the version, in index order. Added files do not count.
@@ -21,10 +21,6 @@ record Changes(List<TreeEntry> missing, List<TreeEntry> edited) {
 
     /** Such as {@code "a", "b", "c" and 2 more}. */
     static String name(List<TreeEntry> entries) {
-        String named = entries.stream()
-                .limit(MAX_NAMED)
-                .map(entry -> TreePaths.quote(entry.path()))
-                .collect(Collectors.joining(", "));
-        return entries.size() > MAX_NAMED ? named + " and " + (entries.size() - MAX_NAMED) + " more" : named;
+        return Count.listed(entries.stream().map(entry -> TreePaths.quote(entry.path())), entries.size(), MAX_NAMED);
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tree.staging;
 
 import dev.fileswarm.agent.hash.HashProgress;
 import dev.fileswarm.agent.hash.ProgressCounter;
+import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tree.BodyRange;
 import dev.fileswarm.agent.tree.EntryPair;
@@ -21,7 +22,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +43,7 @@ public final class UpdatePlan {
     public record Sample(List<String> paths, long count) {
         @Override
         public String toString() {
-            String named = paths.stream().map(TreePaths::quote).collect(Collectors.joining(", "));
-            return count > paths.size() ? named + " and " + (count - paths.size()) + " more" : named;
+            return Count.listed(paths.stream().map(TreePaths::quote), count, MAX_NAMED_PATHS);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.tracker.Invitation;
 import dev.fileswarm.agent.tracker.Machine;
@@ -119,8 +120,6 @@ final class MemberActions {
     }
 
     private static String abbreviated(List<String> names) {
-        if (names.size() <= MAX_NAMES_SHOWN) return String.join(", ", names);
-        return String.join(", ", names.subList(0, MAX_NAMES_SHOWN)) + " and " + (names.size() - MAX_NAMES_SHOWN)
-                + " more";
+        return Count.listed(names.stream(), names.size(), MAX_NAMES_SHOWN);
     }
 }

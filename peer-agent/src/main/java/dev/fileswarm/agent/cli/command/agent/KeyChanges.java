@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Member;
+import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.PeerInfo;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds names that have a new key: this machine's own, and those that it has pinned. */
@@ -48,8 +48,7 @@ final class KeyChanges {
     /** Only a caution, because this machine cannot see the others' pins. */
     private Finding reusedName(List<PeerName> earlier) {
         PeerName self = invocation.member().requireName();
-        String names = earlier.stream().limit(MAX_NAMED).map(PeerName::value).collect(Collectors.joining(", "));
-        if (earlier.size() > MAX_NAMED) names += " and " + (earlier.size() - MAX_NAMED) + " more";
+        String names = Count.listed(earlier.stream().map(PeerName::value), earlier.size(), MAX_NAMED);
         return Finding.caution(
                 ABOUT,
                 "the name " + self + " is reused, so earlier agents may refuse this machine: " + names,

@@ -6,7 +6,6 @@ import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.WhyReport;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Explains the bottlenecks of a download on a terminal. Pipes get {@code BoundLines}, whose text scripts rely on. */
@@ -71,9 +70,7 @@ final class Bottlenecks {
     }
 
     private static String listed(List<?> first, int count) {
-        int others = count - Math.min(MAX_LISTED, first.size());
-        return first.stream().limit(MAX_LISTED).map(String::valueOf).collect(Collectors.joining(", "))
-                + (others > 0 ? " and " + others + " more" : "");
+        return Count.listed(first.stream().map(String::valueOf), count, MAX_LISTED);
     }
 
     private static String reason(Bound bound) {

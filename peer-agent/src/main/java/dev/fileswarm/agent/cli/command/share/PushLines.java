@@ -17,7 +17,6 @@ import dev.fileswarm.agent.tree.scan.ScanSummary;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Reports a push. */
@@ -133,8 +132,6 @@ final class PushLines {
     }
 
     private static String names(PathSample sample) {
-        String named =
-                sample.paths().stream().limit(MAX_NAMED).map(Printable::escaped).collect(Collectors.joining(", "));
-        return sample.count() <= MAX_NAMED ? named : named + " and " + (sample.count() - MAX_NAMED) + " more";
+        return Count.listed(sample.paths().stream().map(Printable::escaped), sample.count(), MAX_NAMED);
     }
 }
