@@ -103,6 +103,14 @@ def send_tree(publisher: Machine, receiver: Machine) -> None:
     expect(current, second, "a rollback")
 
 
+def look_up_beside(current: Machine, earlier: Machine) -> None:
+    """The current command looks up the tree of `send_tree` in a home whose earlier agent keeps running."""
+    name = f"{current.name}/{current.name}-to-{earlier.name}"
+    for command in (("versions", name), ("writers", name), ("ls", name), ("diff", f"{name}:v1", f"{name}:v2")):
+        output = current.release.run(earlier.name, *command)
+        require(output == earlier.run(*command), f"{command} printed beside an earlier agent: {output}")
+
+
 def keep_private(owner: Machine, earlier: Machine) -> None:
     """An earlier agent gets nothing of a private artifact, although it is a reader and a writer."""
     name = f"hidden-from-{earlier.name}"
@@ -150,6 +158,8 @@ def check(checkouts: list[Path], tracker_index: int) -> None:
                 send_file(sender, receiver)
                 if has_trees:
                     send_tree(sender, receiver)
+            if has_trees:
+                look_up_beside(current, machine)
             if tracker is current.release:
                 keep_private(current, machine)
             else:

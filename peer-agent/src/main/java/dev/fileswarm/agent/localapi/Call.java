@@ -34,6 +34,10 @@ record Call(Method method) {
     /** @param name the path below {@link Routes#PREFIX} */
     record Route(String verb, String name) {}
 
+    /** What a client sends, and where the events of the answer go. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Request(Route route, byte[] body, StreamFormat.Events events) {}
+
     String name() {
         return method.getDeclaringClass().getSimpleName().concat(".").concat(method.getName());
     }

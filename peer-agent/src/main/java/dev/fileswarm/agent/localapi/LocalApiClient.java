@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -59,10 +60,6 @@ public final class LocalApiClient {
             if (method.isDefault()) return InvocationHandler.invokeDefault(proxy, method, arguments);
             Call call = new Call(method);
             if (call.returnsService()) return service(method.getReturnType());
-            if (address.revision() != LocalApiAddress.REVISION && !call.isStable()) {
-                throw StreamFormat.otherVersion(
-                        address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release");
-            }
             try {
                 return exchange(call, arguments);
             } catch (IOException e) {
@@ -73,8 +70,13 @@ public final class LocalApiClient {
         });
     }
 
-    private @Nullable Object exchange(Call call, Object[] arguments)
-            throws AgentException, IOException, InterruptedException {
+    private Call.Request request(Call call, Object[] arguments) throws AgentException {
+        if (address.revision() != LocalApiAddress.REVISION && !call.isStable()) {
+            Optional<Call.Request> lookup =
+                    address.revision() == 0 ? EarlierLookup.of(call, arguments) : Optional.empty();
+            return lookup.orElseThrow(() -> StreamFormat.otherVersion(
+                    address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release"));
+        }
         List<Object> values = new ArrayList<>();
         List<Integer> positions = call.valuePositions();
         for (int position : positions) {
@@ -85,6 +87,12 @@ public final class LocalApiClient {
         byte[] body = values.isEmpty()
                 ? new byte[0]
                 : StreamFormat.JSON.writeValueAsBytes(values.size() == 1 ? values.getFirst() : values);
+        return new Call.Request(call.route(), body, event -> deliver(event, call, arguments));
+    }
+
+    private @Nullable Object exchange(Call call, Object[] arguments)
+            throws AgentException, IOException, InterruptedException {
+        Call.Request request = request(call, arguments);
         int data = List.of(call.method().getParameterTypes()).indexOf(OutputStream.class);
 
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
@@ -93,13 +101,13 @@ public final class LocalApiClient {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(Math.toIntExact(readTimeout.toMillis()));
             DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-            String status = send(call.route(), body, socket.getOutputStream(), in);
+            String status = send(request.route(), request.body(), socket.getOutputStream(), in);
             return switch (status) {
                 case "200" ->
                     StreamFormat.read(
                             in,
                             call.method().getGenericReturnType(),
-                            event -> deliver(event, call, arguments),
+                            request.events(),
                             data < 0 ? null : (OutputStream) arguments[data]);
                 case "400", "404", "405" -> throw StreamFormat.otherVersion("it does not know " + call.name());
                 default -> throw new IOException("the running agent refused: status " + status);

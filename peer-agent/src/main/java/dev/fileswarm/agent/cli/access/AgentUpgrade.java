@@ -30,19 +30,32 @@ public final class AgentUpgrade {
 
     /** Restarts the agent with its options and its current limits, and returns whether there was one to restart. */
     public static boolean restartIfOutdated(Invocation invocation) throws IOException, InterruptedException {
+        try {
+            return restart(invocation);
+        } catch (AgentException e) {
+            throw CommandFailure.ofAgent(e);
+        }
+    }
+
+    /** Like {@link #restartIfOutdated}, but leaves a busy agent running without an error, because it can still answer lookups. */
+    static void restartUnlessBusy(Invocation invocation) throws IOException, InterruptedException {
+        try {
+            restart(invocation);
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.OTHER_VERSION)) throw CommandFailure.ofAgent(e);
+        }
+    }
+
+    private static boolean restart(Invocation invocation) throws AgentException, IOException, InterruptedException {
         Optional<LocalApiAddress> outdated = LocalApiAddress.read(
                         invocation.home().agentFile())
                 .filter(address -> address.revision() < LocalApiAddress.REVISION);
         if (outdated.isEmpty()) return false;
         List<String> arguments = backgroundArguments(outdated.get().pid(), invocation.home());
         if (arguments.isEmpty()) return false;
-        try {
-            Limits limits = stop(outdated.get(), invocation.home());
-            invocation.output().note("restarting the agent, which was of an earlier release");
-            BackgroundAgent.start(invocation, arguments, _ -> {}).limit(limits);
-        } catch (AgentException e) {
-            throw CommandFailure.ofAgent(e);
-        }
+        Limits limits = stop(outdated.get(), invocation.home());
+        invocation.output().note("restarting the agent, which was of an earlier release");
+        BackgroundAgent.start(invocation, arguments, _ -> {}).limit(limits);
         return true;
     }
 

@@ -62,12 +62,6 @@ public final class BackgroundAgent {
         return LocalApiAddress.read(home.agentFile()).map(address -> new LocalApiClient(address).agent());
     }
 
-    /** The running agent, which is restarted first if it is of an earlier release and can be. */
-    static Optional<AgentService> current(Invocation invocation) throws IOException, InterruptedException {
-        AgentUpgrade.restartIfOutdated(invocation);
-        return running(invocation.home());
-    }
-
     /** The running agent, or one started now, which is told. */
     public static AgentService runningOrStarted(Invocation invocation) throws IOException, InterruptedException {
         return runningOrStarted(invocation, LimitOptions.NONE);
@@ -79,7 +73,8 @@ public final class BackgroundAgent {
         ReentrantLock starting = STARTING.computeIfAbsent(invocation.home().folder(), _ -> new ReentrantLock());
         starting.lockInterruptibly();
         try {
-            Optional<AgentService> running = current(invocation);
+            AgentUpgrade.restartIfOutdated(invocation);
+            Optional<AgentService> running = running(invocation.home());
             if (running.isPresent()) return running.get();
             if (invocation.isJob()) throw new InterruptedException(); // only a signal ends the agent of a job
             String name = invocation.config().name().orElseThrow(() -> noName(invocation));

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.daemon.Agent;
 import dev.fileswarm.agent.localapi.AgentEndedException;
 import dev.fileswarm.agent.localapi.LocalApi;
@@ -48,12 +49,14 @@ public final class FetchingAgent {
     }
 
     public <T> T call(Call<T> call) throws IOException, AgentException, InterruptedException {
+        AgentUpgrade.restartIfOutdated(invocation);
         return call(call, Boolean.getBoolean(DELEGATE_DOWNLOADS));
     }
 
     /** Makes a call that moves few bytes, and so is not worth a second process where no agent runs. */
     public static <T> T lookUp(Invocation invocation, Call<T> call)
             throws IOException, AgentException, InterruptedException {
+        AgentUpgrade.restartUnlessBusy(invocation);
         return new FetchingAgent(invocation, new LimitOptions()).call(call, false);
     }
 
@@ -62,19 +65,14 @@ public final class FetchingAgent {
         long deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
         int ended = 0;
         while (true) {
-            Optional<AgentService> running = BackgroundAgent.current(invocation);
+            Optional<AgentService> running = BackgroundAgent.running(invocation.home());
             try {
                 if (running.isPresent()) return call.make(running.get());
                 return needsOtherProcess ? inBackgroundAgent(call) : inOwnAgent(call);
             } catch (AgentEndedException | ConnectException e) {
                 if (Thread.interrupted()) throw (InterruptedException) new InterruptedException().initCause(e);
                 if (++ended > MAX_ENDED) throw e;
-                if (ended == 1) {
-                    invocation
-                            .output()
-                            .note(
-                                    "the agent has stopped; continuing with the saved settings, without its options and limits");
-                }
+                if (ended == 1) noteEnded(invocation.output());
                 deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
             } catch (AgentException e) {
                 // Another download of this home runs, and will let this one in or end.
@@ -83,6 +81,13 @@ public final class FetchingAgent {
             }
             Thread.sleep(POLL_MILLIS);
         }
+    }
+
+    /** The agent may have been part of another {@code get}, which users do not know as an agent. */
+    private static void noteEnded(Output output) {
+        output.note(output.wording(
+                "this command was working through another get or an agent, which has stopped; continuing without it and its limits",
+                "the agent has stopped; continuing with the saved settings, without its options and limits"));
     }
 
     /** Goes on where the agent that was asked first has ended. */

@@ -25,6 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The agent's process is there, or was a moment ago, and does not answer. */
 class EndedAgentTest {
@@ -116,6 +118,24 @@ class EndedAgentTest {
             assertThat(fileswarm.run("get", id, "-o", "-").out()).isEqualTo("beginend");
         }
         assertThat(calls).hasValue(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, working through another get or an agent", "false, the agent has stopped; continuing"})
+    void a_command_says_that_it_continues_without_its_agent(boolean isOnTerminal, String note) throws IOException {
+        AtomicInteger calls = new AtomicInteger();
+        AgentService service = StubAgent.of(Map.of("TreesService.writers", _ -> {
+            if (calls.incrementAndGet() == 1) throw new InterruptedException("the agent ends");
+            return List.of();
+        }));
+        CommandLineRunner fileswarm = new CommandLineRunner(folder);
+        Files.createDirectories(fileswarm.home());
+
+        try (LocalApi _ = LocalApi.start(service, fileswarm.home().resolve("agent.json"))) {
+            var ran = (isOnTerminal ? fileswarm.onTerminal() : fileswarm).run("writers", "anna/model");
+            assertThat(ran.err()).contains(note);
+            assertThat(ran.status()).isZero();
+        }
     }
 
     private static void hangUp(ServerSocket agent, Runnable first) {
