@@ -69,6 +69,7 @@ record DownloadServices(
         TreeSeeder seeder = new TreeSeeder(storage.trees());
         Artifacts artifacts = network.artifacts();
         Trees trees = new Trees(
+                storage.trees(),
                 new TreePublisher(
                         storage.trees(),
                         artifacts,

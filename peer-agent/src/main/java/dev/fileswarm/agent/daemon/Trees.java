@@ -24,9 +24,11 @@ import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.ResolvedVersion;
 import dev.fileswarm.agent.service.RolloutRequest;
+import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.WriterChange;
+import dev.fileswarm.agent.tree.share.SharedTrees;
 import dev.fileswarm.agent.tree.share.TreePublisher;
 import java.io.IOException;
 import java.util.List;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.NullMarked;
 /** The agent's side of {@link TreesService}. */
 @NullMarked
 record Trees(
+        SharedTrees shared,
         TreePublisher publisher,
         Artifacts artifacts,
         TreeIndexes indexes,
@@ -52,6 +55,11 @@ record Trees(
                         report.version(), PushTarget.parse(request.name()).tag())
                 .ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
         return report;
+    }
+
+    @Override
+    public List<Share> changedCopies() {
+        return shared.changed();
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class Sharing implements Library.Announcements, SharedFilesListener
     private void tellUnshared(SharedEntry entry, String why) {
         if (entry.isOffered() && !names.isStillOffered(entry))
             people.tell(new Notice.Unshared(
-                    entry.name(), entry.path().toString(), entry.content().toString(), why));
+                    entry.name(), entry.path().toString(), entry.content().toString(), why, /* partly= */ false));
         else log.info("{} {}; no longer served from there", entry.path(), why);
     }
 

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -44,7 +45,10 @@ public final class Notices implements AutoCloseable {
     private static final Duration WRITTEN_AFTER = Duration.ofSeconds(3);
     private static final String PREFIX = "notice/";
     private static final Logger log = LoggerFactory.getLogger(Notices.class);
-    private static final JsonMapper JSON = new JsonMapper();
+    /** A notice that an earlier release has stored lacks the newer fields. */
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
 
     private final NoticeBacklog backlog; // guarded by adding
     private final Clock clock;

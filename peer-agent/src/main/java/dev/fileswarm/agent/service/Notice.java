@@ -121,8 +121,12 @@ public sealed interface Notice {
     /** A peer asked for something and did not get it. */
     record ServeRefused(String peer, String file, String content, String why) implements Notice {}
 
-    /** A file that was shared here is so no more, since it is not what it was; nobody has asked for that. */
-    record Unshared(String file, String path, String content, String why) implements Notice {}
+    /**
+     * A shared file or folder has changed or disappeared.
+     *
+     * @param partly whether its unchanged parts are still served
+     */
+    record Unshared(String file, String path, String content, String why, boolean partly) implements Notice {}
 
     /** Somebody came under a known name with another key, and was refused. */
     record KeyChanged(String peer, String known, String seen) implements Notice {}

@@ -73,6 +73,7 @@ public final class NoticeLines {
             case Notice.KeyChanged changed ->
                 "REFUSED a private link with " + changed.peer()
                         + ": its key has changed; to compare keys: fileswarm fingerprint " + changed.peer();
+            case Notice.Unshared unshared when unshared.partly() -> unshared.file() + " " + unshared.why();
             default -> of(notice);
         };
     }

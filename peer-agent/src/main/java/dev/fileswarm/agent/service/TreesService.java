@@ -11,6 +11,9 @@ public interface TreesService {
     PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
+    /** Returns the served copies in which the agent has noticed a changed file. */
+    List<Share> changedCopies() throws AgentException, IOException;
+
     /** Finds the version that a reference names, and verifies its owner's signature. */
     ResolvedVersion resolve(String reference) throws AgentException, IOException, InterruptedException;
 

@@ -47,6 +47,19 @@ class NoticesTest {
     }
 
     @Test
+    void a_notice_that_was_stored_without_a_newer_field_is_kept() throws Exception {
+        notices.add(new Notice.Unshared("a", "/a", "id", "has changed", true));
+        notices.close();
+        catalogue.values("notice/").forEach((key, json) -> catalogue.value(key, json.replace(",\"partly\":true", "")));
+
+        notices = new Notices(catalogue, Clock.system());
+
+        assertThat(notices.unread())
+                .extracting(NoticeEntry::notice)
+                .containsExactly(new Notice.Unshared("a", "/a", "id", "has changed", false));
+    }
+
+    @Test
     void what_was_said_and_done_outlives_the_agent_until_it_was_read() throws Exception {
         notices.add(message("m1", "hello"));
         notices.add(BOB_CAME);

@@ -145,15 +145,24 @@ public final class SharedTrees implements AutoCloseable {
                     copy.origin() == TreeCopy.Origin.SNAPSHOT ? copy::isNamedExactlyBy : copy::isNamedBy;
             if (words.stream().noneMatch(names)) continue;
             remove(tree);
-            ContentId body = tree.content();
-            withdrawn.add(new Share(
-                    copy.reference(),
-                    copy.body(),
-                    body.sizeBytes(),
-                    body.layout().chunkCount(),
-                    copy.path()));
+            withdrawn.add(shareOf(tree));
         }
         return withdrawn;
+    }
+
+    /** Returns the copies in which a changed file has been noticed. */
+    public List<Share> changed() {
+        return served().stream()
+                .filter(tree -> tree.changedFile().isPresent())
+                .map(SharedTrees::shareOf)
+                .toList();
+    }
+
+    private static Share shareOf(SharedTree tree) {
+        TreeCopy copy = tree.copy();
+        ContentId body = tree.content();
+        return new Share(
+                copy.reference(), copy.body(), body.sizeBytes(), body.layout().chunkCount(), copy.path());
     }
 
     /** Fails if the words name a snapshot, which {@link #withdraw} has left alone. */
@@ -221,7 +230,7 @@ public final class SharedTrees implements AutoCloseable {
         if (copy.missingSinceMillis() == 0) {
             if (isPresent) return true;
             replace(tree, copy.missingSince(nowMillis));
-            tellPublisher(copy, "is gone from the disk (shared again if it comes back)");
+            tellPublisher(copy, "is gone from the disk (shared again if it comes back)", /* partly= */ false);
         } else if (isPresent) {
             replace(tree, copy.missingSince(0));
         } else if (nowMillis - copy.missingSinceMillis() > FileCheck.KEEP_MISSING.toMillis()) {
@@ -270,13 +279,14 @@ public final class SharedTrees implements AutoCloseable {
         tellPublisher(
                 tree.copy(),
                 "has changed at " + changedPath
-                        + " (only its unchanged parts are served; push it again to share it as it is now)");
+                        + " (only its unchanged parts are served; push it again to share it as it is now)",
+                /* partly= */ true);
     }
 
     /** Receivers may edit and delete their copies freely, so only the publisher is told. */
-    private void tellPublisher(TreeCopy copy, String why) {
+    private void tellPublisher(TreeCopy copy, String why, boolean partly) {
         if (copy.origin() == TreeCopy.Origin.DOWNLOADED) log.info("{} in {} {}", copy.reference(), copy.path(), why);
-        else notices.tell(new Notice.Unshared(copy.reference(), copy.path(), copy.body(), why));
+        else notices.tell(new Notice.Unshared(copy.reference(), copy.path(), copy.body(), why, partly));
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Share;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,17 +32,30 @@ public final class SharesCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<ServedItem> items = ServedItem.all(home());
+        List<Share> changed = HomeState.read(home(), agent -> agent.trees().changedCopies(), _ -> List.of());
         Table table = new Table(output(), "share", "NAME", "KIND", "SIZE", "PATH").optional("SIZE");
         for (ServedItem item : items) {
+            boolean isChanged = changed.stream()
+                    .anyMatch(copy ->
+                            copy.name().equals(item.name()) && copy.path().equals(item.path()));
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("kind", item.kind().label());
             fields.put("name", item.name());
             fields.put("content", item.content());
             fields.put("size", item.sizeBytes());
             fields.put("path", item.path());
-            table.add(fields, item.name(), item.kind().label(), Sizes.of(item.sizeBytes()), item.path());
+            fields.put("changed", isChanged);
+            String kind = item.kind().label();
+            table.add(
+                    fields,
+                    item.name(),
+                    isChanged ? output().wording("changed", kind) : kind,
+                    Sizes.of(item.sizeBytes()),
+                    item.path());
         }
         table.print("nothing is shared");
+        if (!changed.isEmpty() && output().isForPerson())
+            output().note("a changed copy serves only its unchanged parts; push or get it again");
         boolean isServing = BackgroundAgent.running(home()).isPresent();
         if (!isServing && !items.isEmpty()) output().note("the agent is not running, so nothing is served right now");
         output().result(Map.of("count", items.size(), "serving", isServing));

@@ -118,4 +118,24 @@ class SharingCommandsTest {
         assertThat(ran.out()).contains("\"kind\":\"downloaded\",\"name\":\"later.txt\"", "\"serving\":false");
         assertThat(cleo.agents()).isEmpty();
     }
+
+    @Test
+    void a_pushed_folder_that_has_changed_is_marked_on_a_terminal_and_in_json() throws IOException {
+        CommandLineRunner dora = homes.online("dora");
+        var terminal =
+                new CommandLineRunner(dora.home().getParent()).onTerminal(200).with("NO_COLOR", "1");
+        file("site/page", "first");
+        AgentHomes.succeed(dora, "push", folder.resolve("site").toString());
+        assertThat(terminal.run("shares").out()).contains("dora/site:v1  pushed");
+
+        file("site/page", "second");
+        AgentHomes.succeed(anna, "get", "dora/site", "--background"); // the upload notices the change
+        StringBuilder inbox = new StringBuilder();
+        Await.until(() -> !inbox.append(terminal.run("inbox").out()).isEmpty());
+
+        assertThat(inbox).contains("dora/site:v1 has changed at \"page\" (only its unchanged parts");
+        assertThat(terminal.run("shares").out()).contains("dora/site:v1  changed");
+        assertThat(dora.run("shares").out()).contains("dora/site:v1  pushed");
+        assertThat(dora.run("shares", "--json").out()).contains("\"kind\":\"pushed\"", "\"changed\":true");
+    }
 }
