@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.text.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -271,5 +272,25 @@ class MainTest {
         assertThat(fileswarm.run("help").out()).doesNotContain(escape);
         assertThat(fileswarm.onTerminal().run("help").out()).contains(escape);
         assertThat(fileswarm.with("NO_COLOR", "1").run("help").out()).doesNotContain(escape);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "get a --give-up-after",
+                "ls a --give-up-after",
+                "diff a b --give-up-after",
+                "search-file a --wait"
+            })
+    void an_option_in_seconds_takes_a_duration_and_names_its_unit(String line) {
+        assertThat(fileswarm.run((line + " 5s --nonsense").split(" ")).err()).contains("unknown option --nonsense");
+        assertThat(fileswarm.onTerminal().run((line + " soon").split(" ")).err())
+                .contains("expected seconds, or a duration");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60,60", "2m,120", "0.5s,1", "99999999999,99999999999"})
+    void a_duration_is_rounded_up_to_seconds(String text, long seconds) {
+        assertThat(new Seconds().convert(text)).isEqualTo(seconds);
     }
 }

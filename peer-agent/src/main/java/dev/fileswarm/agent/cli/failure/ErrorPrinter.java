@@ -48,7 +48,7 @@ public final class ErrorPrinter {
             }
         }
         String help = isRoot ? "fileswarm help" : "fileswarm help " + command.getCommandName();
-        return print(UsageFailures.of(exception, arguments, help));
+        return print(UsageFailures.of(exception, arguments, help, surroundings.errIsTerminal()));
     }
 
     private int print(CommandFailure failure) {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.failure;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.NearestWord;
+import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.cli.values.Synopsis;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.text.Printable;
@@ -25,13 +26,13 @@ final class UsageFailures {
      * @param arguments the whole command line
      * @param help names the command that shows what may be given
      */
-    static CommandFailure of(ParameterException exception, List<String> arguments, String help) {
+    static CommandFailure of(ParameterException exception, List<String> arguments, String help, boolean isOnTerminal) {
         return switch (exception) {
             case UnmatchedArgumentException unmatched -> unmatched(unmatched, arguments, help);
             case MissingParameterException missing -> missing(missing, arguments, help);
             case OverwrittenOptionException twice ->
                 failure(label(twice.getOverwritten()) + " was given more than once", null, help);
-            case ParameterException wrong when wrong.getArgSpec() != null -> wrongValue(wrong, help);
+            case ParameterException wrong when wrong.getArgSpec() != null -> wrongValue(wrong, help, isOnTerminal);
             default -> failure("invalid command line", exception.getMessage(), help);
         };
     }
@@ -90,7 +91,7 @@ final class UsageFailures {
                 help);
     }
 
-    private static CommandFailure wrongValue(ParameterException wrong, String help) {
+    private static CommandFailure wrongValue(ParameterException wrong, String help, boolean isOnTerminal) {
         ArgSpec argument = wrong.getArgSpec();
         String label = label(argument);
         if ("".equals(wrong.getValue())) return empty(label, help);
@@ -103,8 +104,13 @@ final class UsageFailures {
                     "the choices are " + String.join(", ", values),
                     help);
         }
-        if (wrong.getCause() instanceof TypeConversionException unreadable)
-            return failure(unreadable.getMessage() + " for " + label, null, help);
+        if (wrong.getCause() instanceof TypeConversionException unreadable) {
+            // A piped shell prints errors on stdout, which stays as released.
+            String why = isOnTerminal && argument.paramLabel().equals(Seconds.LABEL)
+                    ? "expected seconds, or a duration such as 90s or 10m"
+                    : null;
+            return failure(unreadable.getMessage() + " for " + label, why, help);
+        }
         return failure("invalid use of " + label, wrong.getMessage(), help);
     }
 

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.values.ChunkNumbers;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.PathPatterns;
+import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.PeerName;
@@ -41,7 +42,8 @@ final class GetOptions {
 
     @Option(
             names = "--give-up-after",
-            paramLabel = "SECONDS",
+            paramLabel = Seconds.LABEL,
+            converter = Seconds.class,
             description = "Fail after this long without a source (default: keep waiting).")
     @Nullable
     Long giveUpAfter;

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
+import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -53,7 +54,8 @@ public final class DiffCommand extends Command {
 
     @Option(
             names = "--give-up-after",
-            paramLabel = "SECONDS",
+            paramLabel = Seconds.LABEL,
+            converter = Seconds.class,
             description = "Fail if no machine with an index is online for this long.")
     @Nullable
     Long giveUpAfter;

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.TreeRows;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
+import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
@@ -43,7 +44,8 @@ public final class LsCommand extends Command {
 
     @Option(
             names = "--give-up-after",
-            paramLabel = "SECONDS",
+            paramLabel = Seconds.LABEL,
+            converter = Seconds.class,
             description = "Fail if no machine with the index is online for this long.")
     @Nullable
     Long giveUpAfter;

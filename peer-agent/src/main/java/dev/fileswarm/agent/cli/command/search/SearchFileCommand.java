@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.text.Printable;
@@ -39,7 +40,8 @@ public final class SearchFileCommand extends Command {
 
     @Option(
             names = "--wait",
-            paramLabel = "SECONDS",
+            paramLabel = Seconds.LABEL,
+            converter = Seconds.class,
             description = "Wait up to this long for the whole file to be online, or fail.")
     Long wait;
 
