@@ -8,7 +8,9 @@ import dev.fileswarm.agent.download.job.StoredDownloads;
 import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.PeerShare;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Shows how downloads stand. */
@@ -18,10 +20,13 @@ public final class DownloadTable {
     static void show(Output output, List<DownloadStatus> downloads, String whenEmpty) {
         Table table = new Table(output, "download", "FILE", "STATE", "DONE", "SIZE", "SPEED", "LEFT", "")
                 .optional("LEFT", "SIZE", "SPEED");
+        Map<String, Long> countByName =
+                downloads.stream().collect(Collectors.groupingBy(DownloadStatus::name, Collectors.counting()));
         for (DownloadStatus download : downloads) {
+            boolean needsPath = output.isForPerson() && countByName.getOrDefault(download.name(), 0L) > 1;
             table.add(
                     RecordFields.of(download),
-                    download.name(),
+                    needsPath ? Path.of(download.folder(), download.name()).toString() : download.name(),
                     download.state(),
                     percent(download),
                     Sizes.of(download.totalBytes()),

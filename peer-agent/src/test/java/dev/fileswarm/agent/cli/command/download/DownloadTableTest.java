@@ -6,8 +6,11 @@ import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.service.DownloadStatus;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How a download stands, in one line. */
@@ -33,5 +36,24 @@ class DownloadTableTest {
         assertThat(DownloadTable.standing(PIPE, running)).isEqualTo("a.bin at 50 % of 1000 B");
         assertThat(DownloadTable.standing(PIPE, download(DownloadStatus.FAILED, "nobody is there")))
                 .isEqualTo("a.bin at 50 % of 1000 B; it had failed: nobody is there");
+    }
+
+    @Test
+    void a_terminal_shows_downloads_of_the_same_name_by_their_paths() {
+        assertThat(fileColumn(new CommandLineRunner(Path.of("")).onTerminal()))
+                .containsExactly("/one/a.bin", "/two/a.bin", "b.bin");
+        assertThat(fileColumn(new CommandLineRunner(Path.of("")))).containsExactly("a.bin", "a.bin", "b.bin");
+    }
+
+    private static Stream<String> fileColumn(CommandLineRunner runner) {
+        var out = new ByteArrayOutputStream();
+        var downloads = List.of(running("/one", "a.bin"), running("/two", "a.bin"), running("/two", "b.bin"));
+        DownloadTable.show(Output.of(runner.surroundings(out, out), new GlobalOptions()), downloads, "");
+        return out.toString(StandardCharsets.UTF_8).lines().skip(1).map(line -> line.split(" ", 2)[0]);
+    }
+
+    private static DownloadStatus running(String folder, String name) {
+        return new DownloadStatus(
+                name, folder, "id", DownloadStatus.RUNNING, 0, 1, 0, null, List.of(), null, null, null);
     }
 }
