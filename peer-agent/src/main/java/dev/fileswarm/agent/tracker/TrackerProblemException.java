@@ -58,9 +58,9 @@ public final class TrackerProblemException extends TrackerException {
         return status == UNAUTHORIZED;
     }
 
-    /** Whether a plain HTTP request reached an HTTPS port. Trackers have no separate code for that. */
+    /** Whether a plain HTTP request reached an HTTPS port. Trackers before 0.3.0 say so only in the detail. */
     public boolean isHttpsRequired() {
-        return is(ProblemCode.MALFORMED_REQUEST) && detail().contains("HTTPS");
+        return is(ProblemCode.MALFORMED_REQUEST) && errors.stream().anyMatch(error -> "scheme".equals(error.field()));
     }
 
     @Override

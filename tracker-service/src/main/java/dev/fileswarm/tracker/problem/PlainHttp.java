@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.problem;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.apache.tomcat.util.net.TLSClientHelloExtractor;
 
 /** What somebody hears who speaks HTTP where HTTPS is spoken. */
@@ -11,7 +12,8 @@ final class PlainHttp {
     static void answer() {
         String body = Problem.textOf(new ProblemException(
                 ErrorCode.MALFORMED_REQUEST,
-                "This port uses HTTPS, but the request was plain HTTP. Use https:// in the URL."));
+                "This port uses HTTPS, but the request was plain HTTP. Use https:// in the URL.",
+                List.of(new FieldProblem("scheme", "must be https"))));
         TLSClientHelloExtractor.USE_TLS_RESPONSE =
                 """
                 HTTP/1.1 400 \r

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.problem;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -18,11 +19,20 @@ import org.springframework.http.ResponseEntity;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(
         URI type, String title, int status, String detail, String instance, String code, List<FieldProblem> errors) {
-    /** Written by hand, for where there is no Spring. The detail must be the tracker's own words: nothing is escaped. */
+    /** Written by hand, for where there is no Spring. Its texts must be the tracker's own words: nothing is escaped. */
     static String textOf(ProblemException problem) {
         ErrorCode code = problem.code();
-        return "{\"type\":\"%s\",\"title\":\"%s\",\"status\":%d,\"detail\":\"%s\",\"code\":\"%s\"}"
-                .formatted(code.type(), code.title(), code.status().value(), problem.getMessage(), code.code());
+        String errors = problem.errors().stream()
+                .map(error -> "{\"field\":\"%s\",\"message\":\"%s\"}".formatted(error.field(), error.message()))
+                .collect(Collectors.joining(",", ",\"errors\":[", "]"));
+        return "{\"type\":\"%s\",\"title\":\"%s\",\"status\":%d,\"detail\":\"%s\",\"code\":\"%s\"%s}"
+                .formatted(
+                        code.type(),
+                        code.title(),
+                        code.status().value(),
+                        problem.getMessage(),
+                        code.code(),
+                        problem.errors().isEmpty() ? "" : errors);
     }
 
     static ResponseEntity<Problem> answer(ProblemException problem, String instance, HttpHeaders headers) {
