@@ -40,17 +40,17 @@ final class StreamFormat {
     }
 
     /** A failure as it travels. */
-    record Failure(AgentException.Kind kind, String code, String message, String advice) {
+    record Failure(AgentException.Kind kind, String code, String message, String advice, String path) {
         Failure {
             if (kind == null || message == null) throw new IllegalArgumentException("an error without a message");
         }
 
         static Failure of(AgentException e) {
-            return new Failure(e.kind(), e.code(), e.getMessage(), e.advice());
+            return new Failure(e.kind(), e.code(), e.getMessage(), e.advice(), e.path());
         }
 
         AgentException toException() {
-            return new AgentException(kind, code, message, advice);
+            return new AgentException(kind, code, message, advice, path);
         }
     }
 

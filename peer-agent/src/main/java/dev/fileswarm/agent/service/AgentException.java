@@ -16,17 +16,24 @@ public class AgentException extends Exception {
     private final String code;
     private final ErrorCode errorCode; // null for a code that has no constant
     private final String advice;
+    private final String path;
 
     /**
      * @param code a stable word for programs, such as {@code file-not-found}
      * @param advice what to try; empty where there is nothing to try
      */
     public AgentException(Kind kind, String code, String message, String advice) {
+        this(kind, code, message, advice, null);
+    }
+
+    /** @param path the file or folder that the file system refused; null for other failures */
+    public AgentException(Kind kind, String code, String message, String advice, String path) {
         super(message);
         this.kind = kind;
         this.code = code;
         this.errorCode = ErrorCode.parse(code);
         this.advice = advice;
+        this.path = path;
     }
 
     /** @param advice what to try; empty where there is nothing to try */
@@ -49,5 +56,10 @@ public class AgentException extends Exception {
 
     public String advice() {
         return advice;
+    }
+
+    /** The file or folder that the file system refused; null for other failures. */
+    public String path() {
+        return path;
     }
 }

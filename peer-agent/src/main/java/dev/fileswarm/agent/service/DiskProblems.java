@@ -3,6 +3,7 @@ package dev.fileswarm.agent.service;
 import dev.fileswarm.agent.store.StoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 
 /** What the disk refuses, as failures of a call. */
 public final class DiskProblems {
@@ -33,9 +34,16 @@ public final class DiskProblems {
             case LOCKED -> ErrorCode.FILE_IN_USE;
             case NAME_REFUSED -> ErrorCode.NAME_REFUSED;
             case NOT_PLAIN_FILE -> ErrorCode.NOT_A_PLAIN_FILE;
-            case DISK_FAILED -> ErrorCode.DISK_FAILED;
+            case DISK_FAILED, KEPT_FILE_DAMAGED -> ErrorCode.DISK_FAILED;
             case NO_PERMISSION -> ErrorCode.NO_PERMISSION;
         };
-        return new AgentException(code, problem.problem(), problem.advice());
+        return problem.kind() == StoreException.Kind.KEPT_FILE_DAMAGED
+                ? new KeptFileDamagedException(problem.problem(), problem.advice())
+                : new AgentException(
+                        code.kind(),
+                        code.text(),
+                        problem.problem(),
+                        problem.advice(),
+                        Objects.toString(problem.path(), null));
     }
 }

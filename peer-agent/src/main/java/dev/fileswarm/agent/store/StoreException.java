@@ -30,6 +30,8 @@ public final class StoreException extends IOException {
         NAME_REFUSED,
         /** A link, a folder or a device stands where a plain file should. */
         NOT_PLAIN_FILE,
+        /** A file that an update keeps or links has changed, or cannot be read. */
+        KEPT_FILE_DAMAGED,
         /** The file is damaged, gone, or the disk failed in another way. */
         DISK_FAILED
     }

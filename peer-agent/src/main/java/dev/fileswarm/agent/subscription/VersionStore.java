@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.KeptFileDamagedException;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.store.Folders;
@@ -85,8 +86,8 @@ final class VersionStore {
                 .findFirst();
         try {
             return download(wanted, version, base, downloader);
-        } catch (AgentException e) {
-            if (base.isEmpty() || !e.is(ErrorCode.DISK_FAILED)) throw e;
+        } catch (KeptFileDamagedException e) {
+            if (base.isEmpty()) throw e;
             // A linked file may be damaged under its recorded size and mtime. Copies are verified, and fetched if they
             // are wrong.
             log.warn("{} is staged without hard links: {}", wanted.reference(), e.getMessage());

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.store.Folders;
+import dev.fileswarm.agent.transfer.LoggedWarnings;
 import dev.fileswarm.agent.tree.TestTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,21 @@ class SubscriberRepairsTest extends SubscriberFixture {
 
         assertThat(TestTree.describe(version(2))).isEqualTo(TestTree.describe(source));
         assertThat(version(1).resolve("lib/code")).hasContent("c0de");
+    }
+
+    @Test
+    void any_other_disk_failure_does_not_make_an_update_give_up_hard_links() throws Exception {
+        subscribe(2, null);
+        rollOut("one");
+        String staging = ".v2." + push("two").body().substring(0, 8) + ".tree.part";
+        Files.createDirectories(version(2).resolveSibling(staging).resolve("selection")); // must be a file
+
+        try (var warnings = new LoggedWarnings(Class.forName("dev.fileswarm.agent.subscription.VersionStore"))) {
+            tracker.release(APP);
+            await(status -> status.toString().contains("check the disk"));
+
+            assertThat(warnings.about(into.toString())).isEmpty();
+        }
     }
 
     @Test

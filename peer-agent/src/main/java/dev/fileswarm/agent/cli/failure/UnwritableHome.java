@@ -4,9 +4,7 @@ import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import java.nio.file.Path;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells the user how to choose another home if the file system refuses access to this one. */
@@ -19,19 +17,16 @@ final class UnwritableHome {
 
     /** Adds the advice to such a failure, and returns any other unchanged. */
     static CommandFailure advise(CommandFailure failure, Surroundings surroundings, GlobalOptions options) {
-        if (failure.code() == null || !CODES.contains(failure.code()) || !namesHome(failure, surroundings, options))
+        if (failure.code() == null || !CODES.contains(failure.code()) || !isAboutHome(failure, surroundings, options))
             return failure;
         String advice = failure.whatToTry() == null ? ADVICE : failure.whatToTry() + "; " + ADVICE;
         return new CommandFailure(failure.status(), failure.code(), failure.getMessage(), failure.why(), advice);
     }
 
-    /** A failure from the agent has the path only in its message. */
-    private static boolean namesHome(CommandFailure failure, Surroundings surroundings, GlobalOptions options) {
+    private static boolean isAboutHome(CommandFailure failure, Surroundings surroundings, GlobalOptions options) {
         try {
-            Path home = Home.choose(surroundings, options.home, options.as).folder();
-            return Pattern.compile(Pattern.quote(" " + home) + "([/:]|$)")
-                    .matcher(failure.getMessage())
-                    .find();
+            return failure.isAbout(
+                    Home.choose(surroundings, options.home, options.as).folder());
         } catch (CommandFailure noHome) {
             return false;
         }

@@ -24,13 +24,19 @@ public final class CommandFailure extends RuntimeException {
     private final String code;
     private final String why;
     private final String whatToTry;
+    private final String path;
 
     public CommandFailure(ExitStatus status, String code, String message, String why, String whatToTry) {
+        this(status, code, message, why, whatToTry, null);
+    }
+
+    private CommandFailure(ExitStatus status, String code, String message, String why, String whatToTry, String path) {
         super(message);
         this.status = status;
         this.code = code;
         this.why = why;
         this.whatToTry = whatToTry;
+        this.path = path;
     }
 
     public static CommandFailure usage(String message, String whatToTry) {
@@ -59,7 +65,7 @@ public final class CommandFailure extends RuntimeException {
             case INTEGRITY -> ExitStatus.INTEGRITY;
         };
         String advice = failed.advice().isEmpty() ? null : failed.advice();
-        return new CommandFailure(status, failed.code(), failed.getMessage(), null, advice);
+        return new CommandFailure(status, failed.code(), failed.getMessage(), null, advice, failed.path());
     }
 
     public static CommandFailure ofDisk(FileSystemException disk) {
@@ -67,8 +73,13 @@ public final class CommandFailure extends RuntimeException {
         return switch (disk) {
             case NoSuchFileException _ -> notFound("no-such-file", "no such file: " + file, "check the path");
             case AccessDeniedException _ ->
-                notAllowed(
-                        "file-access", "cannot open " + file, "permission denied", "check its owner and permissions");
+                new CommandFailure(
+                        ExitStatus.NOT_ALLOWED,
+                        "file-access",
+                        "cannot open " + file,
+                        "permission denied",
+                        "check its owner and permissions",
+                        file);
             default -> ofAgent(DiskProblems.of(StoreException.of(disk, "use", Path.of(file))));
         };
     }
@@ -92,5 +103,10 @@ public final class CommandFailure extends RuntimeException {
 
     public String whatToTry() {
         return whatToTry;
+    }
+
+    /** Whether the file system refused this folder, or something in it. */
+    public boolean isAbout(Path folder) {
+        return path != null && Path.of(path).startsWith(folder);
     }
 }

@@ -4,6 +4,7 @@ package dev.fileswarm.agent.download.engine;
 public enum FailureReason {
     DISK_FULL,
     DISK_FAILED,
+    KEPT_FILE_DAMAGED,
     /** There is a file of that name, and it was not to be replaced. */
     EXISTS,
     NOT_PERMITTED,

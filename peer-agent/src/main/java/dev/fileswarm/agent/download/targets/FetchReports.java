@@ -2,6 +2,7 @@ package dev.fileswarm.agent.download.targets;
 
 import dev.fileswarm.agent.download.engine.DownloadEnd;
 import dev.fileswarm.agent.download.engine.DownloadSummary;
+import dev.fileswarm.agent.download.engine.FailureReason;
 import dev.fileswarm.agent.model.BlockRun;
 import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.model.ChunkLayout;
@@ -9,6 +10,7 @@ import dev.fileswarm.agent.model.ChunkSet;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.KeptFileDamagedException;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.service.Transports;
 import dev.fileswarm.agent.store.PartFile;
@@ -54,7 +56,7 @@ final class FetchReports {
     static AgentException failure(DownloadEnd.Failed failed, boolean isKept) {
         ErrorCode code = switch (failed.reason()) {
             case DISK_FULL -> ErrorCode.DISK_FULL;
-            case DISK_FAILED -> ErrorCode.DISK_FAILED;
+            case DISK_FAILED, KEPT_FILE_DAMAGED -> ErrorCode.DISK_FAILED;
             case EXISTS -> ErrorCode.FILE_EXISTS;
             case NOT_PERMITTED -> ErrorCode.NOT_PERMITTED;
             case INTEGRITY -> ErrorCode.INTEGRITY;
@@ -68,7 +70,9 @@ final class FetchReports {
             case DISK_FULL -> failed.advice() + (isKept ? "; the partial data is kept" : "");
             default -> failed.advice();
         };
-        return new AgentException(code, failed.message(), advice);
+        return failed.reason() == FailureReason.KEPT_FILE_DAMAGED
+                ? new KeptFileDamagedException(failed.message(), advice)
+                : new AgentException(code, failed.message(), advice);
     }
 
     private static Integer lastByte(PartFile part, ChunkSet held) throws StoreException {

@@ -48,7 +48,14 @@ final class KeptData {
     }
 
     void read(Path path, TreeEntry.File file, long offset, ByteBuffer into) throws IOException {
-        SteadyFile.readOnce(path, into, offset);
+        try {
+            SteadyFile.readOnce(path, into, offset);
+        } catch (IOException e) {
+            StoreException failure = StoreException.of(e, "read", path);
+            if (failure.kind() != StoreException.Kind.DISK_FAILED
+                    || Thread.currentThread().isInterrupted()) throw e;
+            throw new StoreException(StoreException.Kind.KEPT_FILE_DAMAGED, path, failure.problem(), failure.advice());
+        }
         requireUnchanged(path, file);
     }
 
@@ -76,7 +83,7 @@ final class KeptData {
 
     static StoreException changed(Path path) {
         return new StoreException(
-                StoreException.Kind.DISK_FAILED,
+                StoreException.Kind.KEPT_FILE_DAMAGED,
                 path,
                 path + " has changed since the update examined it",
                 "repeat the command; if it fails again, add --force, which checks every file");

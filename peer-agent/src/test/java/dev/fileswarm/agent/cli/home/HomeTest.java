@@ -3,7 +3,15 @@ package dev.fileswarm.agent.cli.home;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.localapi.LocalApi;
+import dev.fileswarm.agent.localapi.StubAgent;
+import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,5 +33,23 @@ class HomeTest {
         assertThat(nobody.run("--home", "mine", "setdir", ".").status()).isZero();
         assertThat(nobody.with("FILESWARM_HOME", "mine").run("paths").out())
                 .contains(folder.resolve("mine").toString());
+    }
+
+    @Test
+    void another_home_is_suggested_only_if_the_refused_path_is_in_this_one() throws IOException {
+        CommandLineRunner fileswarm = new CommandLineRunner(folder);
+        Path home = Files.createDirectories(fileswarm.home());
+        var refused = new AtomicReference<>(home.resolve("store"));
+        var agent = StubAgent.of(Map.of("TreesService.versions", _ -> {
+            throw DiskProblems.of(new StoreException(StoreException.Kind.READ_ONLY, refused.get(), "read-only", ""));
+        }));
+
+        try (LocalApi _ = LocalApi.start(agent, home.resolve("agent.json"))) {
+            assertThat(fileswarm.run("versions", "model").err()).contains("FILESWARM_HOME");
+            refused.set(Path.of(home + "-copy"));
+            assertThat(fileswarm.run("versions", "model").err())
+                    .contains("read-only")
+                    .doesNotContain("FILESWARM_HOME");
+        }
     }
 }

@@ -1,0 +1,11 @@
+package dev.fileswarm.agent.service;
+
+import org.jspecify.annotations.NullMarked;
+
+/** An update failed because of a file that it keeps or links. Commands see it as any other {@code disk-failed}. */
+@NullMarked
+public final class KeptFileDamagedException extends AgentException {
+    public KeptFileDamagedException(String message, String advice) {
+        super(ErrorCode.DISK_FAILED, message, advice);
+    }
+}
