@@ -17,7 +17,6 @@ import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.OutputType;
-import org.openqa.selenium.SearchContext;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -38,13 +37,26 @@ final class Browser implements AutoCloseable {
     /** A folder for screenshots of every view that {@link #assertPresentable} checks. */
     private static final String SCREENSHOTS = System.getProperty("fileswarm.screenshots");
 
+    private static final int PHONE_WIDTH = 390;
+    private static final int DESKTOP_WIDTH = 1440;
+    private static final boolean CHECKS_ALL_VARIANTS = SCREENSHOTS != null || Boolean.getBoolean("fileswarm.processes");
+
     private static final String FIND_VIOLATIONS = """
-            const [rules, done] = arguments;
+            const [done] = arguments;
             const describe = (rule) => rule.nodes.map((node) => `${rule.id}: ${node.html}\\n${node.failureSummary}`);
-            axe.run({ resultTypes: ['violations'], preload: false, runOnly: rules.length > 0 ? rules : undefined }).then(
+            axe.run({ resultTypes: ['violations'], preload: false }).then(
               (result) => done(result.violations.flatMap(describe)),
               (error) => done([String(error)]),
             );
+            """;
+
+    /** One request for a whole search. Selenium would send two large scripts for each candidate. */
+    private static final String FIND_VISIBLE = """
+            const [within, css, text] = arguments;
+            const isVisible = (element) => element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+              && element.getBoundingClientRect().height > 0;
+            return Array.from((within ?? document).querySelectorAll(css))
+              .find((element) => isVisible(element) && (element.innerText ?? element.textContent).includes(text));
             """;
 
     /** Discards the next click unless it lands on the element, and records which of the two happened. */
@@ -111,6 +123,7 @@ final class Browser implements AutoCloseable {
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",
+                        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
                         "--hide-scrollbars",
                         "--force-prefers-reduced-motion",
                         "--window-size=1400,1600",
@@ -129,32 +142,29 @@ final class Browser implements AutoCloseable {
     }
 
     WebElement await(String css) {
-        return await(driver, css);
+        return await(css, "");
     }
 
     /** The first such element that can be seen. */
-    WebElement await(SearchContext within, String css) {
-        return wait.until(_ -> within.findElements(By.cssSelector(css)).stream()
-                .filter(WebElement::isDisplayed)
-                .findFirst()
-                .orElse(null));
+    WebElement await(WebElement within, String css) {
+        return awaitVisible(within, css, "");
     }
 
     /** The first such element that can be seen and holds the text. */
     WebElement await(String css, String text) {
+        return awaitVisible(null, css, text);
+    }
+
+    private WebElement awaitVisible(WebElement within, String css, String text) {
         return wait.withMessage(() -> css + " with \"" + text + "\"; the page says:\n" + text())
-                .until(_ -> driver.findElements(By.cssSelector(css)).stream()
-                        .filter(element ->
-                                element.isDisplayed() && element.getText().contains(text))
-                        .findFirst()
-                        .orElse(null));
+                .until(_ -> (WebElement) run(FIND_VISIBLE, within, css, text));
     }
 
     void click(String css) {
-        click(driver, css);
+        click(css, "");
     }
 
-    void click(SearchContext within, String css) {
+    void click(WebElement within, String css) {
         click(() -> await(within, css));
     }
 
@@ -182,8 +192,7 @@ final class Browser implements AutoCloseable {
     /** Waits until no such element holds the text. */
     void awaitGone(String css, String text) {
         wait.withMessage(() -> "no " + css + " with \"" + text + "\"; the page says:\n" + text())
-                .until(_ -> driver.findElements(By.cssSelector(css)).stream()
-                        .noneMatch(element -> element.getText().contains(text)));
+                .until(_ -> texts(css).stream().noneMatch(shown -> shown.contains(text)));
     }
 
     /** Waits until the URL has the ending. A search field changes the URL when it applies its filter. */
@@ -244,30 +253,33 @@ final class Browser implements AutoCloseable {
     }
 
     /**
-     * Checks the current view at a phone's and a desktop's width, in both themes: axe-core finds no violation, nothing
-     * scrolls sideways, and no script has failed. Leaves the browser wide and light.
+     * Checks the current view on a dark phone and a light desktop: axe-core finds no violation, nothing scrolls sideways, and no
+     * script has failed. {@code -Plong} adds the other two combinations. Leaves the browser wide and light.
      *
      * @param name names the view in failures and screenshots
      */
     void assertPresentable(String name) throws IOException {
         loadAxe();
-        for (int width : List.of(390, 1440)) {
-            resize(width, 900);
-            assertThat((Long) run("return document.documentElement.scrollWidth - document.documentElement.clientWidth"))
-                    .as("pixels by which %s scrolls sideways at a width of %d", name, width)
-                    .isNotPositive();
-            for (Theme theme : List.of(Theme.DARK, Theme.LIGHT)) {
-                useTheme(theme);
-                String variant = name + "-" + width + "-" + theme;
-                if (SCREENSHOTS != null) screenshot(Path.of(SCREENSHOTS, variant + ".png"));
-                // A theme changes only colours, so one of the two needs only the rules about colour.
-                List<String> rules = theme == Theme.DARK ? List.of("color-contrast", "link-in-text-block") : List.of();
-                assertThat(strings(driver.executeAsyncScript(FIND_VIOLATIONS, rules)))
-                        .as("axe-core's violations in %s", variant)
-                        .isEmpty();
-            }
+        if (CHECKS_ALL_VARIANTS) {
+            assertPresentable(name, PHONE_WIDTH, Theme.LIGHT);
+            assertPresentable(name, DESKTOP_WIDTH, Theme.DARK);
         }
+        assertPresentable(name, PHONE_WIDTH, Theme.DARK);
+        assertPresentable(name, DESKTOP_WIDTH, Theme.LIGHT);
         assertThat(consoleErrors()).as("console errors in %s", name).isEmpty();
+    }
+
+    private void assertPresentable(String name, int width, Theme theme) throws IOException {
+        resize(width, 900);
+        useTheme(theme);
+        String variant = name + "-" + width + "-" + theme;
+        if (SCREENSHOTS != null) screenshot(Path.of(SCREENSHOTS, variant + ".png"));
+        assertThat((Long) run("return document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+                .as("pixels by which %s scrolls sideways", variant)
+                .isNotPositive();
+        assertThat(strings(driver.executeAsyncScript(FIND_VIOLATIONS)))
+                .as("axe-core's violations in %s", variant)
+                .isEmpty();
     }
 
     private void loadAxe() throws IOException {
