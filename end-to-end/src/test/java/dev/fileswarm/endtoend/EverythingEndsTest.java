@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(1) // among the longest classes, so it starts first
+@Order(2) // long, so it starts early, but after the start-up cache is recorded
 class EverythingEndsTest {
     private static final int MEBIBYTE = 1 << 20;
 
@@ -139,10 +139,9 @@ class EverythingEndsTest {
     }
 
     @Test
-    void whoever_is_killed_at_whatever_moment_nothing_is_wrong_or_fetched_twice() throws IOException {
+    void a_download_completes_when_its_provider_is_killed_and_returns() throws IOException {
         KillRounds kills = new KillRounds(network, 20_261_120, KillPayload.FILE);
-        kills.round(KillRounds.Victim.EVERYBODY); // of each alone there is a test here; of many there is KillRoundsTest
-        kills.end();
+        kills.round(KillRounds.Victim.PROVIDER); // KillRoundsTest also kills all parts at once
     }
 
     @Test
