@@ -29,6 +29,8 @@ final class Fileswarm {
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
     }
 
+    static final String JAVA_OPTIONS = "FILESWARM_JAVA_OPTS";
+
     static final Path CHECKOUT =
             Path.of(System.getProperty("fileswarm.launcher")).normalize().getParent();
 
@@ -37,6 +39,8 @@ final class Fileswarm {
 
     /** A test's tracker ends before the optimizing compiler pays off. The demo runs one with the launcher's options alone. */
     private static final String SHORT_LIVED_TRACKER = "-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining";
+
+    private static volatile String agentOptions = System.getenv().getOrDefault(JAVA_OPTIONS, "");
 
     private final Path home;
     private final List<String> prefix;
@@ -65,7 +69,7 @@ final class Fileswarm {
         String command = System.getProperty("fileswarm.preparation");
         try {
             ProcessBuilder builder = new ProcessBuilder(launcher.toString(), command).redirectErrorStream(true);
-            builder.environment().remove("FILESWARM_JAVA_OPTS"); // the caches outlive the tests
+            builder.environment().remove(JAVA_OPTIONS); // the caches outlive the tests
             Process process = builder.start();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0) throw new AssertionError("fileswarm " + command + " failed: " + said);
@@ -75,6 +79,16 @@ final class Fileswarm {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** The JVM options for agents and their commands, for a test that starts the launcher itself. */
+    static String agentOptions() {
+        return agentOptions;
+    }
+
+    /** Sets the JVM options of all agents and commands that start from now on. */
+    static void useAgentOptions(String options) {
+        agentOptions = options;
     }
 
     /** Starts a process for each command. */
@@ -188,9 +202,11 @@ final class Fileswarm {
         builder.environment().put("FILESWARM_HOME", home.toString());
         builder.environment().put("FILESWARM_NO_BUILD", "1");
         builder.environment().put("NO_COLOR", "1");
-        if (arguments.length > 0 && arguments[0].equals("tracker")) {
-            builder.environment()
-                    .merge("FILESWARM_JAVA_OPTS", SHORT_LIVED_TRACKER, (given, more) -> given + " " + more);
+        String program = arguments.length > 0 ? arguments[0] : "";
+        if (program.equals("tracker")) {
+            builder.environment().merge(JAVA_OPTIONS, SHORT_LIVED_TRACKER, (given, more) -> given + " " + more);
+        } else if (!program.equals("store")) {
+            builder.environment().put(JAVA_OPTIONS, agentOptions);
         }
         builder.environment().putAll(environment);
         if (!isProcess) return new InProcessCommand(List.of(arguments), builder.environment(), mergesErrors);

@@ -55,6 +55,7 @@ class InstallLineTest {
                 .redirectErrorStream(true);
         builder.environment()
                 .putAll(Map.of("FILESWARM_HOME", folder.resolve(machine).toString(), "FILESWARM_NO_BUILD", "1"));
+        builder.environment().put(Fileswarm.JAVA_OPTIONS, Fileswarm.agentOptions());
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

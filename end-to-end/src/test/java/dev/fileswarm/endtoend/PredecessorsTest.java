@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What people did with the programs before this one: registering, offering, finding, fetching, in their words. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedTracker.class)
-@Order(1) // among the longest classes, so it starts first
+@Order(2) // long, so it starts early, but after the start-up cache is recorded
 class PredecessorsTest {
     private static final int MEBIBYTE = 1 << 20;
 
@@ -263,7 +263,7 @@ class PredecessorsTest {
 
     @Test
     void two_downloads_of_one_home_at_once_go_through_one_agent() throws IOException {
-        Path big = network.file("at-once.bin", 8 * MEBIBYTE, 6);
+        Path big = network.file("at-once.bin", MEBIBYTE, 6);
         alma.run("offer", big.toString()).expect(0);
         Fileswarm fred = network.home("fred");
         fred.run("register", "fred").expect(0);
@@ -308,9 +308,9 @@ class PredecessorsTest {
     @Test
     void ctrl_c_ends_a_get_with_a_word_to_both_sides() throws Exception {
         assumeFalse(isInterruptIgnored(), "started in the background of a script, where nothing hears Ctrl-C");
-        Path big = network.file("slowly.bin", 32 * MEBIBYTE, 8);
+        Path big = network.file("slowly.bin", 8 * MEBIBYTE, 8);
         alma.run("offer", big.toString()).expect(0);
-        alma.run("limit", "--up", "1MB/s").expect(0);
+        alma.run("limit", "--up", "250KB/s").expect(0);
         Fileswarm ivo = network.home("ivo");
         ivo.run("register", "ivo").expect(0);
         Path into = network.folder("slowly");

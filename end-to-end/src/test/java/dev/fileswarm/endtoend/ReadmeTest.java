@@ -49,6 +49,7 @@ class ReadmeTest {
                 .directory(README.getParent().toFile())
                 .redirectErrorStream(true);
         shell.environment().put("FILESWARM_NO_BUILD", "1");
+        shell.environment().put(Fileswarm.JAVA_OPTIONS, Fileswarm.agentOptions());
         Process running = shell.start();
         String out = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(running.waitFor()).as(out).isZero();

@@ -1,13 +1,54 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(SharedTracker.class)
+@Order(0) // records the cache that speeds up the other classes
 class StartUpCacheTest {
+    /** Later processes use this cache if it works, which halves their cost. It takes a tenth of the time of a full training. */
+    @Test
+    @DisabledIfSystemProperty(
+            named = "fileswarm.preparation",
+            matches = "train",
+            disabledReason = "the trained caches are in use")
+    void a_cache_named_in_the_java_options_is_recorded_and_used(Tracker tracker, @TempDir Path folder)
+            throws IOException {
+        Path cache = Path.of("target", "agent.aot").toAbsolutePath();
+        assumeFalse(cache.toString().contains(" "), "the launcher splits options at spaces");
+        Files.deleteIfExists(cache);
+        String recording = Fileswarm.agentOptions() + " -XX:-AOTRecordTraining -XX:AOTCacheOutput=" + cache;
+        String using = Fileswarm.agentOptions() + " -Xlog:aot=off -Xlog:cds=off -XX:AOTCache=" + cache;
+        try (Network network = Network.join(tracker, folder)) {
+            network.peer("cache-source");
+            Path source = network.file("cached/file", 100_000, 1).getParent();
+            network.home("cache-source").run("push", source.toString()).expect(0);
+            Fileswarm recorder = network.home("cache-recorder");
+            recorder.run("register", "cache-recorder").expect(0);
+
+            recorder.asProcess()
+                    .with(Fileswarm.JAVA_OPTIONS, recording)
+                    .run("get", "cache-source/cached", "--into", folder.toString())
+                    .expect(0);
+
+            Fileswarm.Result listed = recorder.asProcess()
+                    .with(Fileswarm.JAVA_OPTIONS, using + " -Xlog:class+load")
+                    .run("list");
+            assertThat(listed.expect(0).out()).contains("okhttp3.OkHttpClient source: shared objects file");
+        }
+        Fileswarm.useAgentOptions(using);
+    }
+
     @Test
     void a_collector_of_ones_own_choice_takes_the_place_of_the_launchers(@TempDir Path folder) {
         String out = Fileswarm.at(folder)

@@ -30,7 +30,8 @@ final class Terminals implements AutoCloseable {
 
     /** Runs a command in a new terminal; the terminal stays when it has ended, and says so. */
     void open(String name, Map<String, String> environment, List<String> command) {
-        StringBuilder line = new StringBuilder("env TERM=screen");
+        StringBuilder line =
+                new StringBuilder("env TERM=screen " + quoted(Fileswarm.JAVA_OPTIONS + "=" + Fileswarm.agentOptions()));
         environment.forEach((key, value) -> line.append(' ').append(quoted(key + "=" + value)));
         command.forEach(word -> line.append(' ').append(quoted(word)));
         line.append("; echo ended with $?; sleep 600");
