@@ -19,7 +19,7 @@ import org.springframework.http.ResponseEntity;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(
         URI type, String title, int status, String detail, String instance, String code, List<FieldProblem> errors) {
-    /** Written by hand, for where there is no Spring. Its texts must be the tracker's own words: nothing is escaped. */
+    /** Formats a problem as JSON outside Spring. It escapes nothing, so the problem must contain no user input. */
     static String textOf(ProblemException problem) {
         ErrorCode code = problem.code();
         String errors = problem.errors().stream()
