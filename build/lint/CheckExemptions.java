@@ -66,13 +66,31 @@ final class CheckExemptions {
 
     /** Finds new files that took over the exemption of a deleted file with the same name. */
     private List<String> falseMoves() throws IOException, InterruptedException {
-        Set<String> renamed = new HashSet<>(
-                git("diff", "--name-only", "--diff-filter=R", "--find-renames=" + RENAME_THRESHOLD, "-l0", RELEASE));
+        Set<String> inherited = pathsOfListedFiles();
         return exemptions.exempt().stream()
-                .filter(file -> !exemptions.entries().contains(file) && !renamed.contains(file))
+                .filter(file -> !inherited.contains(file))
                 .map(file -> file + " has the name of a deleted file, but Git does not see a move;"
                         + " stage it if it was moved, or else remove the deleted file's entry")
                 .toList();
+    }
+
+    /** Every path that a listed file has had. It is followed commit by commit, because its edits add up. */
+    private Set<String> pathsOfListedFiles() throws IOException, InterruptedException {
+        List<String> renames = new ArrayList<>(renames("log", "--format=", "--reverse", RELEASE + ".."));
+        renames.addAll(renames("diff", "HEAD"));
+        renames.addAll(renames("diff", RELEASE)); // a file that was copied first and deleted later
+        Set<String> paths = new HashSet<>(exemptions.entries());
+        for (String rename : renames) {
+            String[] statusFromTo = rename.split("\t", -1);
+            if (paths.contains(statusFromTo[1])) paths.add(statusFromTo[2]);
+        }
+        return paths;
+    }
+
+    private List<String> renames(String... command) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("--name-status", "--diff-filter=R", "--find-renames=" + RENAME_THRESHOLD, "-l0"));
+        return git(arguments.toArray(String[]::new));
     }
 
     private List<String> git(String... arguments) throws IOException, InterruptedException {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>An entry is the path that a file had in the first release. If no file has that path any more, the entry follows
  * the file to its new package: it matches the unlisted file with the same module, source set and file name. If a new
- * file has that name too, the entry matches the one in the nearer package.
+ * file has that name too, the entry matches the one whose package has the most similar name.
  *
  * @param entries the lines of the list
  * @param exempt the current paths of the exempt files
@@ -63,21 +63,28 @@ record Exemptions(
         return new Exemptions(entries, exempt, checked, problems);
     }
 
-    /** For each entry, the files that share the most leading folders with it. */
+    /** For each entry, the files whose paths differ from it in the fewest folder names. */
     private static List<String> nearest(List<String> files, List<String> entries) {
         SortedSet<String> nearest = new TreeSet<>();
         for (String entry : entries) {
-            TreeMap<Integer, List<String>> bySharedFolders = new TreeMap<>(files.stream()
-                    .collect(groupingBy(file -> Arrays.mismatch(file.split("/", -1), entry.split("/", -1)))));
-            nearest.addAll(bySharedFolders.lastEntry().getValue());
+            TreeMap<Long, List<String>> byDistance = new TreeMap<>(
+                    files.stream().collect(groupingBy(file -> namesOnlyIn(file, entry) + namesOnlyIn(entry, file))));
+            nearest.addAll(byDistance.firstEntry().getValue());
         }
         return List.copyOf(nearest);
     }
 
+    private static long namesOnlyIn(String path, String other) {
+        List<String> others = List.of(other.split("/", -1));
+        return Arrays.stream(path.split("/", -1))
+                .filter(name -> !others.contains(name))
+                .count();
+    }
+
     /** The part of a path that a move to another package keeps. Files that belong to no package keep their path. */
     private static String identity(String path) {
-        if (path.endsWith("/package-info.java")) return path;
-        return path.replaceFirst("^([^/]+/src/[^/]+/).*/", "$1");
+        String name = path.endsWith("/package-info.java") ? "[^/]+/[^/]+" : "[^/]+";
+        return path.replaceFirst("^([^/]+/src/[^/]+/).*/(" + name + ")$", "$1$2");
     }
 
     private static SortedSet<String> filesBelow(Path root) throws IOException {
