@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Makes src/test/resources/dev/fileswarm/agent/hash/content-ids.txt, the fixed vectors of content ids.
+"""Makes src/test/resources/dev/fileswarm/agent/content/hash/content-ids.txt, the fixed vectors of content ids.
 
     apt-get install python3-libtorrent          (Debian; libtorrent 2.0 or newer)
     /usr/bin/python3 peer-agent/src/test/scripts/bep52-vectors.py > FILE

@@ -34,301 +34,386 @@ class ArchitectureTest {
             "cli.process",
             "service",
             "tracker",
-            "model");
+            "base.model");
 
     /** The one list of who may use whom; {@code cli}, the composition root, may use all, and nobody uses it. All may use {@code text} and {@code libc}. */
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
-            Map.entry("model", Set.of()),
-            Map.entry("time", Set.of()),
-            Map.entry("text", Set.of()),
-            Map.entry("libc", Set.of()),
-            Map.entry("hash", Set.of("model")),
-            Map.entry("tree", Set.of("model", "hash")),
-            Map.entry("tree.scan", Set.of("tree", "model", "hash")),
-            Map.entry("tree.staging", Set.of("tree", "store", "hash", "model")),
-            Map.entry("tree.reuse", Set.of("delta", "tree.staging", "tree", "store", "hash", "model")),
+            Map.entry("base.model", Set.of()),
+            Map.entry("base.time", Set.of()),
+            Map.entry("base.text", Set.of()),
+            Map.entry("base.libc", Set.of()),
+            Map.entry("content.hash", Set.of("base.model")),
+            Map.entry("content.tree", Set.of("base.model", "content.hash")),
+            Map.entry("content.tree.scan", Set.of("content.tree", "base.model", "content.hash")),
+            Map.entry("content.tree.staging", Set.of("content.tree", "content.store", "content.hash", "base.model")),
             Map.entry(
-                    "tree.share",
+                    "swarm.tree.reuse",
                     Set.of(
-                            "delta",
-                            "library",
-                            "tree.reuse",
-                            "tree.staging",
-                            "tree.scan",
-                            "tree",
-                            "artifact",
-                            "people",
-                            "service",
-                            "serve",
-                            "store",
-                            "transfer",
-                            "hash",
-                            "model")),
-            Map.entry("wire", Set.of("model")),
-            Map.entry("delta", Set.of("wire", "model")),
-            Map.entry("store", Set.of("model", "hash", "time")),
-            Map.entry("tracker", Set.of("model", "time")),
-            Map.entry("rollout", Set.of("service", "tracker", "model")),
-            Map.entry("connectivity", Set.of("service", "tracker", "transfer", "wire", "model", "time")),
-            Map.entry("selection", Set.of("model")),
-            Map.entry("diagnosis", Set.of("model")),
-            Map.entry("transport", Set.of("wire", "model", "time")),
-            Map.entry("transport.tcp", Set.of("transport", "wire", "model", "time")),
-            Map.entry("transport.udp", Set.of("transport", "wire", "model", "time")),
-            Map.entry("session", Set.of("wire", "model")),
-            Map.entry("transfer", Set.of("delta", "selection", "session", "transport", "wire", "model", "time")),
+                            "peer.delta",
+                            "content.tree.staging",
+                            "content.tree",
+                            "content.store",
+                            "content.hash",
+                            "base.model")),
             Map.entry(
-                    "download.engine",
-                    Set.of("delta", "selection", "diagnosis", "store", "hash", "transfer", "wire", "model", "time")),
-            Map.entry("library", Set.of("tree", "store", "hash", "transfer", "model")),
-            Map.entry("serve", Set.of("library", "store", "hash", "transfer", "model", "time")),
-            Map.entry("chat", Set.of("session", "transfer", "transport", "wire", "model", "time")),
+                    "sharing.tree.share",
+                    Set.of(
+                            "peer.delta",
+                            "swarm.library",
+                            "swarm.tree.reuse",
+                            "content.tree.staging",
+                            "content.tree.scan",
+                            "content.tree",
+                            "sharing.artifact",
+                            "sharing.people",
+                            "service",
+                            "swarm.serve",
+                            "content.store",
+                            "peer.transfer",
+                            "content.hash",
+                            "base.model")),
+            Map.entry("peer.wire", Set.of("base.model")),
+            Map.entry("peer.delta", Set.of("peer.wire", "base.model")),
+            Map.entry("content.store", Set.of("base.model", "content.hash", "base.time")),
+            Map.entry("tracker", Set.of("base.model", "base.time")),
+            Map.entry("fleet.rollout", Set.of("service", "tracker", "base.model")),
+            Map.entry(
+                    "sharing.connectivity",
+                    Set.of("service", "tracker", "peer.transfer", "peer.wire", "base.model", "base.time")),
+            Map.entry("peer.selection", Set.of("base.model")),
+            Map.entry("swarm.diagnosis", Set.of("base.model")),
+            Map.entry("peer.transport", Set.of("peer.wire", "base.model", "base.time")),
+            Map.entry("peer.transport.tcp", Set.of("peer.transport", "peer.wire", "base.model", "base.time")),
+            Map.entry("peer.transport.udp", Set.of("peer.transport", "peer.wire", "base.model", "base.time")),
+            Map.entry("peer.session", Set.of("peer.wire", "base.model")),
+            Map.entry(
+                    "peer.transfer",
+                    Set.of(
+                            "peer.delta",
+                            "peer.selection",
+                            "peer.session",
+                            "peer.transport",
+                            "peer.wire",
+                            "base.model",
+                            "base.time")),
+            Map.entry(
+                    "swarm.download.engine",
+                    Set.of(
+                            "peer.delta",
+                            "peer.selection",
+                            "swarm.diagnosis",
+                            "content.store",
+                            "content.hash",
+                            "peer.transfer",
+                            "peer.wire",
+                            "base.model",
+                            "base.time")),
+            Map.entry(
+                    "swarm.library",
+                    Set.of("content.tree", "content.store", "content.hash", "peer.transfer", "base.model")),
+            Map.entry(
+                    "swarm.serve",
+                    Set.of(
+                            "swarm.library",
+                            "content.store",
+                            "content.hash",
+                            "peer.transfer",
+                            "base.model",
+                            "base.time")),
+            Map.entry(
+                    "peer.chat",
+                    Set.of("peer.session", "peer.transfer", "peer.transport", "peer.wire", "base.model", "base.time")),
             Map.entry(
                     "service",
                     Set.of(
-                            "tree.scan",
-                            "tree",
-                            "hash",
-                            "diagnosis",
-                            "store",
+                            "content.tree.scan",
+                            "content.tree",
+                            "content.hash",
+                            "swarm.diagnosis",
+                            "content.store",
                             "tracker",
-                            "transfer",
-                            "transport",
-                            "model")),
+                            "peer.transfer",
+                            "peer.transport",
+                            "base.model")),
             Map.entry(
-                    "people",
-                    Set.of("service", "chat", "store", "tracker", "transfer", "transport", "wire", "model", "time")),
-            Map.entry(
-                    "offer",
+                    "sharing.people",
                     Set.of(
-                            "library",
                             "service",
-                            "people",
-                            "serve",
-                            "store",
-                            "hash",
+                            "peer.chat",
+                            "content.store",
                             "tracker",
-                            "transfer",
-                            "model",
-                            "time")),
+                            "peer.transfer",
+                            "peer.transport",
+                            "peer.wire",
+                            "base.model",
+                            "base.time")),
             Map.entry(
-                    "download.job",
+                    "sharing.offer",
                     Set.of(
-                            "download.targets",
-                            "download.engine",
+                            "swarm.library",
                             "service",
-                            "diagnosis",
-                            "store",
-                            "transfer",
-                            "model")),
-            Map.entry(
-                    "download.targets",
-                    Set.of(
-                            "delta",
-                            "library",
-                            "selection",
-                            "tree.share",
-                            "tree.reuse",
-                            "tree.staging",
-                            "tree.scan",
-                            "tree",
-                            "service",
-                            "download.engine",
-                            "diagnosis",
-                            "serve",
-                            "store",
-                            "hash",
+                            "sharing.people",
+                            "swarm.serve",
+                            "content.store",
+                            "content.hash",
                             "tracker",
-                            "transfer",
-                            "model",
-                            "time")),
+                            "peer.transfer",
+                            "base.model",
+                            "base.time")),
             Map.entry(
-                    "daemon",
+                    "sharing.download.job",
                     Set.of(
-                            "connectivity",
-                            "rollout",
-                            "library",
-                            "subscription",
-                            "gateway",
+                            "sharing.download.targets",
+                            "swarm.download.engine",
+                            "service",
+                            "swarm.diagnosis",
+                            "content.store",
+                            "peer.transfer",
+                            "base.model")),
+            Map.entry(
+                    "sharing.download.targets",
+                    Set.of(
+                            "peer.delta",
+                            "swarm.library",
+                            "peer.selection",
+                            "sharing.tree.share",
+                            "swarm.tree.reuse",
+                            "content.tree.staging",
+                            "content.tree.scan",
+                            "content.tree",
+                            "service",
+                            "swarm.download.engine",
+                            "swarm.diagnosis",
+                            "swarm.serve",
+                            "content.store",
+                            "content.hash",
+                            "tracker",
+                            "peer.transfer",
+                            "base.model",
+                            "base.time")),
+            Map.entry(
+                    "app.daemon",
+                    Set.of(
+                            "sharing.connectivity",
+                            "fleet.rollout",
+                            "swarm.library",
+                            "fleet.subscription",
+                            "gateway.http",
                             "gateway.cache",
-                            "gateway.hub",
-                            "mirror",
+                            "gateway.http.hub",
+                            "gateway.mirror",
                             "service",
-                            "people",
-                            "offer",
-                            "artifact",
-                            "tree.share",
-                            "download.job",
-                            "download.targets",
-                            "download.engine",
-                            "diagnosis",
-                            "serve",
-                            "store",
+                            "sharing.people",
+                            "sharing.offer",
+                            "sharing.artifact",
+                            "sharing.tree.share",
+                            "sharing.download.job",
+                            "sharing.download.targets",
+                            "swarm.download.engine",
+                            "swarm.diagnosis",
+                            "swarm.serve",
+                            "content.store",
                             "tracker",
-                            "transfer",
-                            "transport",
-                            "transport.tcp",
-                            "transport.udp",
-                            "model",
-                            "time")),
-            Map.entry("artifact", Set.of("service", "store", "tracker", "transfer", "model", "time")),
-            Map.entry("hub", Set.of("tree.share", "tree.scan", "tree", "service", "store", "tracker", "model")),
+                            "peer.transfer",
+                            "peer.transport",
+                            "peer.transport.tcp",
+                            "peer.transport.udp",
+                            "base.model",
+                            "base.time")),
             Map.entry(
-                    "subscription",
-                    Set.of(
-                            "artifact",
-                            "download.job",
-                            "download.targets",
-                            "tree.share",
-                            "tree",
-                            "hash",
-                            "text",
-                            "service",
-                            "store",
-                            "tracker",
-                            "model")),
-            Map.entry(
-                    "mirror",
-                    Set.of(
-                            "artifact",
-                            "gateway.cache",
-                            "hub",
-                            "hash",
-                            "service",
-                            "store",
-                            "tracker",
-                            "transfer",
-                            "wire",
-                            "model")),
-            Map.entry("metrics", Set.of("service", "subscription")),
-            Map.entry(
-                    "gateway.cache",
-                    Set.of(
-                            "library",
-                            "download.targets",
-                            "selection",
-                            "service",
-                            "store",
-                            "hash",
-                            "transfer",
-                            "model",
-                            "time")),
+                    "sharing.artifact",
+                    Set.of("service", "content.store", "tracker", "peer.transfer", "base.model", "base.time")),
             Map.entry(
                     "gateway.hub",
                     Set.of(
-                            "gateway",
+                            "sharing.tree.share",
+                            "content.tree.scan",
+                            "content.tree",
+                            "service",
+                            "content.store",
+                            "tracker",
+                            "base.model")),
+            Map.entry(
+                    "fleet.subscription",
+                    Set.of(
+                            "sharing.artifact",
+                            "sharing.download.job",
+                            "sharing.download.targets",
+                            "sharing.tree.share",
+                            "content.tree",
+                            "content.hash",
+                            "base.text",
+                            "service",
+                            "content.store",
+                            "tracker",
+                            "base.model")),
+            Map.entry(
+                    "gateway.mirror",
+                    Set.of(
+                            "sharing.artifact",
                             "gateway.cache",
-                            "mirror",
-                            "hub",
-                            "artifact",
-                            "tree",
+                            "gateway.hub",
+                            "content.hash",
+                            "service",
+                            "content.store",
+                            "tracker",
+                            "peer.transfer",
+                            "peer.wire",
+                            "base.model")),
+            Map.entry("fleet.metrics", Set.of("service", "fleet.subscription")),
+            Map.entry(
+                    "gateway.cache",
+                    Set.of(
+                            "swarm.library",
+                            "sharing.download.targets",
+                            "peer.selection",
+                            "service",
+                            "content.store",
+                            "content.hash",
+                            "peer.transfer",
+                            "base.model",
+                            "base.time")),
+            Map.entry(
+                    "gateway.http.hub",
+                    Set.of(
+                            "gateway.http",
+                            "gateway.cache",
+                            "gateway.mirror",
+                            "gateway.hub",
+                            "sharing.artifact",
+                            "content.tree",
                             "service",
                             "tracker",
-                            "model",
-                            "time")),
+                            "base.model",
+                            "base.time")),
             Map.entry(
-                    "gateway",
-                    Set.of("tree.share", "gateway.cache", "artifact", "tree", "service", "store", "tracker", "model")),
-            Map.entry("localapi", Set.of("service", "daemon", "store")),
-            Map.entry("page", Set.of("localapi", "service", "tree.scan", "tree", "store", "model", "time")),
-            Map.entry("shell", Set.of()),
-            Map.entry("demo", Set.of("tree.scan", "store", "localapi", "service", "model")),
-            Map.entry("cli.process", Set.of("model", "service", "store")),
-            Map.entry("cli.values", Set.of("cli.process", "tree", "service", "model")),
-            Map.entry("cli.output", Set.of("cli.values", "cli.process", "service", "model")),
+                    "gateway.http",
+                    Set.of(
+                            "sharing.tree.share",
+                            "gateway.cache",
+                            "sharing.artifact",
+                            "content.tree",
+                            "service",
+                            "content.store",
+                            "tracker",
+                            "base.model")),
+            Map.entry("app.localapi", Set.of("service", "app.daemon", "content.store")),
+            Map.entry(
+                    "app.page",
+                    Set.of(
+                            "app.localapi",
+                            "service",
+                            "content.tree.scan",
+                            "content.tree",
+                            "content.store",
+                            "base.model",
+                            "base.time")),
+            Map.entry("cli.shell", Set.of()),
+            Map.entry(
+                    "cli.demo", Set.of("content.tree.scan", "content.store", "app.localapi", "service", "base.model")),
+            Map.entry("cli.process", Set.of("base.model", "service", "content.store")),
+            Map.entry("cli.values", Set.of("cli.process", "content.tree", "service", "base.model")),
+            Map.entry("cli.output", Set.of("cli.values", "cli.process", "service", "base.model")),
             Map.entry(
                     "cli.home",
                     Set.of(
                             "cli.output",
                             "cli.values",
                             "cli.process",
-                            "localapi",
-                            "daemon",
+                            "app.localapi",
+                            "app.daemon",
                             "service",
-                            "store",
+                            "content.store",
                             "tracker",
-                            "transport",
-                            "model")),
+                            "peer.transport",
+                            "base.model")),
             Map.entry(
                     "cli.access",
                     Set.of(
-                            "artifact",
-                            "gateway",
-                            "hub",
+                            "sharing.artifact",
+                            "gateway.http",
+                            "gateway.hub",
                             "cli.home",
                             "cli.output",
                             "cli.values",
                             "cli.process",
-                            "page",
-                            "localapi",
-                            "daemon",
-                            "offer",
-                            "people",
+                            "app.page",
+                            "app.localapi",
+                            "app.daemon",
+                            "sharing.offer",
+                            "sharing.people",
                             "service",
-                            "store",
+                            "content.store",
                             "tracker",
-                            "transfer",
-                            "transport",
-                            "model")),
+                            "peer.transfer",
+                            "peer.transport",
+                            "base.model")),
             Map.entry(
                     "cli.failure",
                     Set.of(
-                            "tree.scan",
+                            "content.tree.scan",
                             "cli.access",
                             "cli.home",
                             "cli.output",
                             "cli.values",
                             "cli.process",
-                            "shell",
-                            "localapi",
+                            "cli.shell",
+                            "app.localapi",
                             "service",
-                            "store",
+                            "content.store",
                             "tracker",
-                            "transport",
-                            "model")),
+                            "peer.transport",
+                            "base.model")),
             Map.entry(
                     "cli.command",
-                    Set.of("cli.access", "cli.home", "cli.output", "cli.process", "shell", "service", "tracker")),
-            topic("account", "shell", "localapi", "daemon", "store", "transfer", "transport"),
+                    Set.of("cli.access", "cli.home", "cli.output", "cli.process", "cli.shell", "service", "tracker")),
+            topic(
+                    "account",
+                    "cli.shell",
+                    "app.localapi",
+                    "app.daemon",
+                    "content.store",
+                    "peer.transfer",
+                    "peer.transport"),
             topic("admin"),
-            topic("gateway", "cli.command.agent", "gateway"),
+            topic("gateway", "cli.command.agent", "gateway.http"),
             topic(
                     "agent",
-                    "transfer",
-                    "gateway",
-                    "metrics",
-                    "demo",
-                    "page",
-                    "localapi",
-                    "daemon",
-                    "transport",
-                    "transport.tcp"),
-            topic("rollout", "rollout", "localapi"),
+                    "peer.transfer",
+                    "gateway.http",
+                    "fleet.metrics",
+                    "cli.demo",
+                    "app.page",
+                    "app.localapi",
+                    "app.daemon",
+                    "peer.transport",
+                    "peer.transport.tcp"),
+            topic("rollout", "fleet.rollout", "app.localapi"),
             topic(
                     "share",
-                    "artifact",
+                    "sharing.artifact",
                     "cli.command.rollout",
-                    "download.job",
-                    "tree.share",
-                    "tree.scan",
-                    "tree",
-                    "store",
-                    "offer",
-                    "hash"),
-            topic("download", "tree", "shell", "download.job", "store", "transfer"),
-            topic("search", "tree", "shell", "people"),
-            topic("people", "shell"),
-            topic("hub", "cli.command.rollout", "hub", "tree"),
-            topic("subscribe", "subscription"),
+                    "sharing.download.job",
+                    "sharing.tree.share",
+                    "content.tree.scan",
+                    "content.tree",
+                    "content.store",
+                    "sharing.offer",
+                    "content.hash"),
+            topic("download", "content.tree", "cli.shell", "sharing.download.job", "content.store", "peer.transfer"),
+            topic("search", "content.tree", "cli.shell", "sharing.people"),
+            topic("people", "cli.shell"),
+            topic("hub", "cli.command.rollout", "gateway.hub", "content.tree"),
+            topic("subscribe", "fleet.subscription"),
             topic("help"),
-            topic("service", "hub"),
-            topic("shell", "cli.command.download", "cli.command.people", "shell", "store"));
+            topic("service", "gateway.hub"),
+            topic("shell", "cli.command.download", "cli.command.people", "cli.shell", "content.store"));
 
     /** Compares files' times with now, which is no input of hashing but a guard around it. */
-    private static final String WAITS_FOR_FILE_TIMES = ROOT + ".hash.ChangeGuard";
+    private static final String WAITS_FOR_FILE_TIMES = ROOT + ".content.hash.ChangeGuard";
 
     /** Chooses between two ways to the same hash by their speed. */
-    private static final String MEASURES_HASHING = ROOT + ".hash.LaneTrial";
+    private static final String MEASURES_HASHING = ROOT + ".content.hash.LaneTrial";
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -341,8 +426,10 @@ class ArchitectureTest {
             for (Dependency dependency : origin.getDirectDependenciesFromSelf()) {
                 String from = packageOf(origin);
                 String to = packageOf(dependency.getTargetClass());
-                if (to == null || to.equals(from) || Set.of("text", "libc").contains(to) || from.equals("cli"))
-                    continue;
+                if (to == null
+                        || to.equals(from)
+                        || Set.of("base.text", "base.libc").contains(to)
+                        || from.equals("cli")) continue;
                 if (!ARROWS.getOrDefault(from, Set.of()).contains(to))
                     forbidden.add(from + " -> " + to + ": " + dependency);
             }
@@ -369,7 +456,7 @@ class ArchitectureTest {
     void onlyTheClientsOfTrackerAndHubKnowOkHttp() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + ".tracker..", ROOT + ".hub..")
+                .resideOutsideOfPackages(ROOT + ".tracker..", ROOT + ".gateway.hub..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("okhttp3..", "okio.."))
                 .check(CLASSES);
@@ -390,7 +477,11 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        ROOT + ".localapi..", ROOT + ".page..", ROOT + ".gateway..", ROOT + ".metrics..")
+                        ROOT + ".app.localapi..",
+                        ROOT + ".app.page..",
+                        ROOT + ".gateway.http..",
+                        ROOT + ".gateway.cache..",
+                        ROOT + ".fleet.metrics..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("io.javalin..", "org.eclipse.jetty.."))
                 .check(CLASSES);
@@ -400,7 +491,7 @@ class ArchitectureTest {
     void onlyTheShellAndTextKnowJline() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + ".shell..", ROOT + ".text..")
+                .resideOutsideOfPackages(ROOT + ".cli.shell..", ROOT + ".base.text..")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.jline.."))
                 .check(CLASSES);
@@ -417,7 +508,8 @@ class ArchitectureTest {
                 DescribedPredicate.describe("use of sockets", access -> sockets.test(access.getTargetOwner()));
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + ".transport.tcp..", ROOT + ".transport.udp..", ROOT + ".localapi..")
+                .resideOutsideOfPackages(
+                        ROOT + ".peer.transport.tcp..", ROOT + ".peer.transport.udp..", ROOT + ".app.localapi..")
                 .and()
                 .doNotHaveFullyQualifiedName(ROOT + ".tracker.TrackerProxy$DirectSockets")
                 .should()
@@ -439,7 +531,7 @@ class ArchitectureTest {
                 "java.util.concurrent.ThreadLocalRandom.current()",
                 "java.security.SecureRandom.<init>()",
                 "java.util.random.RandomGenerator.getDefault()",
-                "dev.fileswarm.agent.time.Clock.system()");
+                "dev.fileswarm.agent.base.time.Clock.system()");
         DescribedPredicate<JavaAccess<?>> clockOrChance = DescribedPredicate.describe(
                 "use of a clock, of chance, or of threads that wait",
                 access -> forbidden.contains(access.getTarget().getFullName())
@@ -447,12 +539,12 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        ROOT + ".session..",
-                        ROOT + ".selection..",
-                        ROOT + ".diagnosis..",
-                        ROOT + ".wire..",
-                        ROOT + ".model..",
-                        ROOT + ".hash..")
+                        ROOT + ".peer.session..",
+                        ROOT + ".peer.selection..",
+                        ROOT + ".swarm.diagnosis..",
+                        ROOT + ".peer.wire..",
+                        ROOT + ".base.model..",
+                        ROOT + ".content.hash..")
                 .and()
                 .doNotHaveFullyQualifiedName(WAITS_FOR_FILE_TIMES)
                 .and()

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli;
 
-import dev.fileswarm.agent.artifact.WriterKey;
+import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -12,10 +13,9 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.daemon.Agent;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.store.Folders;
+import dev.fileswarm.agent.sharing.artifact.WriterKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

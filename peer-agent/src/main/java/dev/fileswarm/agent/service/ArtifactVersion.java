@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.Reference;
-import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.diagnosis.Finding;
-import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import java.util.List;
 
 /**

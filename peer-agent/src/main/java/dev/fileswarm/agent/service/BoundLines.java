@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Count;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.base.model.Count;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

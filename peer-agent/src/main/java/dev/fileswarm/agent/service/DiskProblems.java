@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.content.store.StoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;

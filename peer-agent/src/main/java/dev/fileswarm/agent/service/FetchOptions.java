@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.transfer.TransportChoice;
+import dev.fileswarm.agent.peer.transfer.TransportChoice;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Scope;
-import dev.fileswarm.agent.model.ScopedContent;
-import dev.fileswarm.agent.store.LeftFile;
-import dev.fileswarm.agent.store.StoreException;
-import dev.fileswarm.agent.store.Umask;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.content.store.LeftFile;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.Umask;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

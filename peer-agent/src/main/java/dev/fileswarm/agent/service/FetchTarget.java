@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.store.SafeFileName;
-import dev.fileswarm.agent.store.StoreException;
-import dev.fileswarm.agent.store.Umask;
+import dev.fileswarm.agent.content.store.SafeFileName;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.Umask;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

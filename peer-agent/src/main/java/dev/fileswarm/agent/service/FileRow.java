@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.tracker.Offer;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.HashProgress;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.tree.scan.ScanSummary;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

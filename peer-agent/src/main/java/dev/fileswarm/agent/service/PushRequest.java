@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.Strategy;
-import dev.fileswarm.agent.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

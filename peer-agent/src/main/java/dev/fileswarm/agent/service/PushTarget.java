@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.ArtifactName;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.model.Reference;
-import dev.fileswarm.agent.model.Strategy;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.Strategy;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.Strategy;
+import dev.fileswarm.agent.base.model.Strategy;
 import org.jspecify.annotations.NullMarked;
 
 /**

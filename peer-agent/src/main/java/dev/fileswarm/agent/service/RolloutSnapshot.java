@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.text.ShellWord;
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.model.ArtifactName;
-import dev.fileswarm.agent.model.TagPattern;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.TagPattern;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.transport.Traffic;
+import dev.fileswarm.agent.peer.transport.Traffic;
 
 /**
  * What goes between an agent and other peers, over TCP and UDP together, in bytes at the sockets.

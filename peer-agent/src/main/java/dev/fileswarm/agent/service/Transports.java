@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.transfer.Carried;
+import dev.fileswarm.agent.peer.transfer.Carried;
 import java.util.Locale;
 
 /**

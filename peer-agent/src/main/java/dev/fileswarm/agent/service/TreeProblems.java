@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.tree.InvalidIndexException;
-import dev.fileswarm.agent.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
 import org.jspecify.annotations.NullMarked;
 
 /** Turns what goes wrong with trees into errors of a call. */

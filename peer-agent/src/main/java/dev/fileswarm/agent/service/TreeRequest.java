@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.model.Scope;
+import dev.fileswarm.agent.base.model.Scope;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

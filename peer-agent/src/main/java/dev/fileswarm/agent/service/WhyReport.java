@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.diagnosis.Finding;
+import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.fileswarm.agent.model.ArtifactName;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerKey;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.PeerKey;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.base.model.ContentId;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.model.ArtifactName;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerKey;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
 import java.util.function.Function;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadConstraints;

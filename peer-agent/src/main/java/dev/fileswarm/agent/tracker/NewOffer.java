@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.base.model.ContentId;
 
 /**
  * A file to offer.

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.model.PeerAddress;
+import dev.fileswarm.agent.base.model.PeerAddress;
 import java.net.InetAddress;
 import java.util.Optional;
 

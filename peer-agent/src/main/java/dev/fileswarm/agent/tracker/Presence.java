@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.time.Threads;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.time.Threads;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

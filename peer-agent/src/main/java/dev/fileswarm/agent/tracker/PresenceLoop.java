@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.AgentVersion;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.base.model.AgentVersion;
+import dev.fileswarm.agent.base.model.ContentId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.ArtifactName;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.ArtifactName;
-import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerKey;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

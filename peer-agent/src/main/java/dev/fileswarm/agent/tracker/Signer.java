@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerKey;
 
 /** A peer's own key, which can sign. Thread-safe. */
 public interface Signer {

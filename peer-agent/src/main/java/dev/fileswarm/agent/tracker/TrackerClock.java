@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.time.Clock;
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerKey;
 import java.time.Instant;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.shell.OldWords;
+import dev.fileswarm.agent.cli.shell.OldWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

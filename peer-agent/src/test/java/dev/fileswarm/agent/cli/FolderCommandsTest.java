@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli;
 
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
-import static dev.fileswarm.agent.tree.TestTree.describe;
+import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.transfer.Await;
-import dev.fileswarm.agent.tree.TestTree;
+import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

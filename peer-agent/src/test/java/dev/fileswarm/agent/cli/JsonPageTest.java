@@ -2,11 +2,11 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.hub.StandInHub;
+import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.gateway.hub.StandInHub;
+import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
-import dev.fileswarm.agent.transfer.Await;
-import dev.fileswarm.agent.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.values.Seconds;
-import dev.fileswarm.agent.text.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.tree.TestTree;
+import dev.fileswarm.agent.content.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

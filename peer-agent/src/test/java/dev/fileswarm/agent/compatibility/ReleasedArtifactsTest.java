@@ -4,7 +4,7 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.transfer.Await;
+import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -4,8 +4,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.transfer.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

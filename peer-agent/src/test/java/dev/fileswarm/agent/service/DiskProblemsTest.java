@@ -2,7 +2,7 @@ package dev.fileswarm.agent.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.store.StoreException;
+import dev.fileswarm.agent.content.store.StoreException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

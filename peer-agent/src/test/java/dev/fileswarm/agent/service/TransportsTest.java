@@ -2,8 +2,8 @@ package dev.fileswarm.agent.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.transfer.Carried;
-import dev.fileswarm.agent.transport.LaneFigures;
+import dev.fileswarm.agent.peer.transfer.Carried;
+import dev.fileswarm.agent.peer.transport.LaneFigures;
 import org.junit.jupiter.api.Test;
 
 class TransportsTest {

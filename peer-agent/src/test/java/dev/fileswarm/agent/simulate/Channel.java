@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.transfer.SimulatedEnd;
-import dev.fileswarm.agent.wire.Frame;
+import dev.fileswarm.agent.peer.transfer.SimulatedEnd;
+import dev.fileswarm.agent.peer.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.wire.Blocks;
-import dev.fileswarm.agent.wire.Frame;
-import dev.fileswarm.agent.wire.FrameCodec;
-import dev.fileswarm.agent.wire.HaveMore;
-import dev.fileswarm.agent.wire.Request;
+import dev.fileswarm.agent.peer.wire.Blocks;
+import dev.fileswarm.agent.peer.wire.Frame;
+import dev.fileswarm.agent.peer.wire.FrameCodec;
+import dev.fileswarm.agent.peer.wire.HaveMore;
+import dev.fileswarm.agent.peer.wire.Request;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.wire.Frame;
+import dev.fileswarm.agent.peer.wire.Frame;
 import java.util.ArrayDeque;
 import java.util.List;
 

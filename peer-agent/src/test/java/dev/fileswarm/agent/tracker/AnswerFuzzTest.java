@@ -3,7 +3,7 @@ package dev.fileswarm.agent.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Mutations;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.base.model.ContentId;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.PeerName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.model.AgentVersion;
-import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Digest;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.AgentVersion;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.base.model.PeerName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

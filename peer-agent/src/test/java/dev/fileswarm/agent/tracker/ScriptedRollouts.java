@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.model.Strategy;
+import dev.fileswarm.agent.base.model.Strategy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

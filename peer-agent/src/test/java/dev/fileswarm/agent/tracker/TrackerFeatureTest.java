@@ -4,8 +4,8 @@ import static dev.fileswarm.agent.tracker.TrackerFeature.AGENT_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.model.AgentVersion;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.AgentVersion;
+import dev.fileswarm.agent.base.model.PeerName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.localapi.AgentEndedException;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
-import dev.fileswarm.agent.localapi.LocalApiClient;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;

@@ -1,17 +1,17 @@
 package dev.fileswarm.agent.cli.access;
 
-import dev.fileswarm.agent.artifact.WriterKey;
+import dev.fileswarm.agent.app.daemon.HomeLock;
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.OwnName;
-import dev.fileswarm.agent.daemon.HomeLock;
-import dev.fileswarm.agent.localapi.AgentEndedException;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
-import dev.fileswarm.agent.localapi.LocalApiClient;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.sharing.artifact.WriterKey;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import java.io.File;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.page.LimitStore;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.page.LimitStore;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Limits;
 import java.io.IOException;

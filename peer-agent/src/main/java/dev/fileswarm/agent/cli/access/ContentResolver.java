@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.access;
 
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.LookupService.OfferedFile;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.app.localapi.LocalApi;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.daemon.Agent;
-import dev.fileswarm.agent.localapi.AgentEndedException;
-import dev.fileswarm.agent.localapi.LocalApi;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ErrorCode;

@@ -1,15 +1,15 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.gateway.GatewaySettings;
-import dev.fileswarm.agent.gateway.TlsFiles;
-import dev.fileswarm.agent.hub.HubClient;
-import dev.fileswarm.agent.hub.RepositoryPattern;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.gateway.http.GatewaySettings;
+import dev.fileswarm.agent.gateway.http.TlsFiles;
+import dev.fileswarm.agent.gateway.hub.HubClient;
+import dev.fileswarm.agent.gateway.hub.RepositoryPattern;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.MirrorOptions;
 import java.net.InetAddress;

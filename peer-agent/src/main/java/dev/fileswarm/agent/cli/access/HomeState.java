@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.cli.home.Home;
-import dev.fileswarm.agent.localapi.AgentEndedException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ErrorCode;

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.daemon.HomeLock;
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.daemon.HomeLock;
-import dev.fileswarm.agent.localapi.AgentEndedException;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
-import dev.fileswarm.agent.localapi.LocalApiClient;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.daemon.OwnSigner;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.daemon.OwnSigner;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.SignOn;
@@ -15,7 +16,6 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProbe;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.agent.tracker.TrackerProxy;
-import dev.fileswarm.agent.transport.PeerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.NearestWord;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.PeerInfo;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.daemon.Agent;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.TrackerClient;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command;
 
-import dev.fileswarm.agent.shell.ShellHost.Question;
+import dev.fileswarm.agent.cli.shell.ShellHost.Question;
 import java.util.Optional;
 
 /** A command that can lack something its words alone do not show: one of several options, or what the words before call for. */

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.failure;
 
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.Program;
-import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.PrivateFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,18 +1,18 @@
 package dev.fileswarm.agent.cli.failure;
 
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.localapi.AgentEndedException;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.TreeProblems;
-import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.transport.UnusableFileException;
-import dev.fileswarm.agent.tree.scan.ScanException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.failure;
 
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.cli.shell.OldWords;
+import dev.fileswarm.agent.cli.shell.ShellLine;
 import dev.fileswarm.agent.cli.values.NearestWord;
-import dev.fileswarm.agent.shell.OldWords;
-import dev.fileswarm.agent.shell.ShellLine;
-import dev.fileswarm.agent.text.Printable;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.failure;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.cli.values.Synopsis;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.text.Printable;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;

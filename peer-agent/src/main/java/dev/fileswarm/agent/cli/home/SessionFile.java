@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.home;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.tracker.Lease;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.SignOn;
-import dev.fileswarm.agent.transport.UnusableFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

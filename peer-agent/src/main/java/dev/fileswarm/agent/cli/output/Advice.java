@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.output;
 
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.text.ShellWord;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.output;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.PeerShare;
 import java.time.Duration;

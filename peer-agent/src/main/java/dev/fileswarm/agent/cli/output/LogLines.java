@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.output;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
-import dev.fileswarm.agent.text.Printable;
+import dev.fileswarm.agent.base.text.Printable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.output;
 
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.TextWidth;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.text.Printable;
-import dev.fileswarm.agent.text.TextWidth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.output;
 
-import dev.fileswarm.agent.text.Printable;
-import dev.fileswarm.agent.text.TextWidth;
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.TextWidth;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.function.IntFunction;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.output;
 
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.WordWrap;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.text.Printable;
-import dev.fileswarm.agent.text.WordWrap;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.output;
 
-import dev.fileswarm.agent.text.Printable;
+import dev.fileswarm.agent.base.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

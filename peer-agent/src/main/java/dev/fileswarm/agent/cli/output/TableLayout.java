@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.output;
 
-import dev.fileswarm.agent.text.TextWidth;
-import dev.fileswarm.agent.text.WordWrap;
+import dev.fileswarm.agent.base.text.TextWidth;
+import dev.fileswarm.agent.base.text.WordWrap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.output;
 
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.text.Printable;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.process;
 
+import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
-import dev.fileswarm.agent.store.StoreException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
-import dev.fileswarm.agent.model.AgentVersion;
+import dev.fileswarm.agent.base.model.AgentVersion;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.values;
 
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.model.Digest;
-import dev.fileswarm.agent.model.PeerKey;
-import dev.fileswarm.agent.text.Printable;
 import java.util.HexFormat;
 import java.util.Locale;
 

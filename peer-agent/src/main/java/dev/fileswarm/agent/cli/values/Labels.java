@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.values;
 
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.text.Printable;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.values;
 
-import dev.fileswarm.agent.text.Typos;
+import dev.fileswarm.agent.base.text.Typos;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;

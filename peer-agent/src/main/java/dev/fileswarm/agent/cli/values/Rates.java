@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.values;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.Limits;
 import java.math.BigDecimal;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.gateway.cache;
 
-import dev.fileswarm.agent.store.PlainFiles;
+import dev.fileswarm.agent.content.store.PlainFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

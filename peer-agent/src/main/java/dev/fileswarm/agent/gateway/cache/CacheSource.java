@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.gateway.cache;
 
-import dev.fileswarm.agent.hash.BlockHasher;
-import dev.fileswarm.agent.model.BlockRun;
-import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.transfer.ChunkWithdrawnException;
-import dev.fileswarm.agent.transfer.ContentSource;
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.hash.BlockHasher;
+import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
+import dev.fileswarm.agent.peer.transfer.ContentSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

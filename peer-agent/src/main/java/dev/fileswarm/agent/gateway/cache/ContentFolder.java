@@ -1,16 +1,16 @@
 package dev.fileswarm.agent.gateway.cache;
 
-import dev.fileswarm.agent.hash.ChunkHasher;
-import dev.fileswarm.agent.hash.HashProgress;
-import dev.fileswarm.agent.hash.Manifests;
-import dev.fileswarm.agent.hash.UnprovenException;
-import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.ChunkSet;
-import dev.fileswarm.agent.model.Digest;
-import dev.fileswarm.agent.model.Manifest;
-import dev.fileswarm.agent.model.ScopedContent;
-import dev.fileswarm.agent.store.Folders;
-import dev.fileswarm.agent.store.SteadyFile;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.content.hash.ChunkHasher;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.Manifests;
+import dev.fileswarm.agent.content.hash.UnprovenException;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.SteadyFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;

@@ -1,15 +1,15 @@
 package dev.fileswarm.agent.gateway.cache;
 
-import dev.fileswarm.agent.hash.BlockHasher;
-import dev.fileswarm.agent.hash.MerkleTree;
-import dev.fileswarm.agent.model.BlockRun;
-import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Digest;
-import dev.fileswarm.agent.model.Manifest;
-import dev.fileswarm.agent.store.PrivateFiles;
-import dev.fileswarm.agent.store.SteadyFile;
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.content.hash.BlockHasher;
+import dev.fileswarm.agent.content.hash.MerkleTree;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.SteadyFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.gateway.cache;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.store.Folders;
-import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

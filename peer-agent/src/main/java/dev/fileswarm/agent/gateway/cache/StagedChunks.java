@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.gateway.cache;
 
-import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.store.PartData;
-import dev.fileswarm.agent.store.SteadyFile;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.content.store.PartData;
+import dev.fileswarm.agent.content.store.SteadyFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 /**
- * The part of the Hugging Face hub's HTTP API that its clients need to download, answered from artifacts and mirrors. Must not know the
- * HTTP server, and never contacts a hub.
+ * The client of a Hugging Face hub, and imports from it. An import runs in the command's process, so only a mirror's agent is given
+ * the hub's token. Must not know the gateway or the command line.
  */
 @NullMarked
 package dev.fileswarm.agent.gateway.hub;

@@ -4,10 +4,10 @@ import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
-import dev.fileswarm.agent.localapi.LocalApiClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.fileswarm.agent.cli.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.app.localapi.LocalApi;
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.StubAgent;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.localapi.LocalApi;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
-import dev.fileswarm.agent.localapi.StubAgent;
+import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.FetchReport;
-import dev.fileswarm.agent.transport.tcp.ClosedPort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

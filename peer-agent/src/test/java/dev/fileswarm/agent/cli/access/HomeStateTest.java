@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.Home;
-import dev.fileswarm.agent.download.job.StoredDownloads;
+import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.DownloadStatus;
-import dev.fileswarm.agent.store.Catalogue;
+import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.cli.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Digest;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import java.io.IOException;

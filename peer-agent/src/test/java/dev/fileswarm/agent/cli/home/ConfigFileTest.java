@@ -2,13 +2,13 @@ package dev.fileswarm.agent.cli.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.app.daemon.AgentSettings;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
-import dev.fileswarm.agent.daemon.AgentSettings;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.transfer.Compression;
+import dev.fileswarm.agent.peer.transfer.Compression;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

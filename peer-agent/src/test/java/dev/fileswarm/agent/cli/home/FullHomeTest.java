@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.home;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.store.SmallDisk;
+import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import java.io.IOException;

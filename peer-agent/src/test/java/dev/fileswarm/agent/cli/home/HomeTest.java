@@ -2,11 +2,11 @@ package dev.fileswarm.agent.cli.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.app.localapi.LocalApi;
+import dev.fileswarm.agent.app.localapi.StubAgent;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.localapi.LocalApi;
-import dev.fileswarm.agent.localapi.StubAgent;
+import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.DiskProblems;
-import dev.fileswarm.agent.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.text.TextWidth;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.command.download.FetchLines;
 import dev.fileswarm.agent.cli.process.Answers;
@@ -10,7 +11,6 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.PeerShare;
-import dev.fileswarm.agent.text.TextWidth;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

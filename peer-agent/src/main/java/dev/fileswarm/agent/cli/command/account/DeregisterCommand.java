@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.Leaving;
 import dev.fileswarm.agent.cli.access.SignedOut;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;

@@ -1,15 +1,15 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.model.PeerKey;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.peer.transfer.KnownPeers;
+import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.PeerInfo;
-import dev.fileswarm.agent.transfer.KnownPeers;
-import dev.fileswarm.agent.transport.PeerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;

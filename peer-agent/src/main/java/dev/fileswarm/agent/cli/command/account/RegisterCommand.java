@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import picocli.CommandLine;

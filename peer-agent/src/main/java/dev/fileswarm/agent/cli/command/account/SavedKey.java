@@ -1,21 +1,21 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.app.daemon.OwnSigner;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.daemon.OwnSigner;
-import dev.fileswarm.agent.model.PeerKey;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.peer.transport.FileModes;
+import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
-import dev.fileswarm.agent.transport.FileModes;
-import dev.fileswarm.agent.transport.PeerIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

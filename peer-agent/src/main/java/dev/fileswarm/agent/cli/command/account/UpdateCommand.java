@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.shell.ShellHost.Question;
 import dev.fileswarm.agent.cli.values.Ports;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.shell.ShellHost.Question;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.admin;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.tracker.Invitation;
 import java.io.IOException;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.admin;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.tracker.Invitation;
 import dev.fileswarm.agent.tracker.Machine;
 import dev.fileswarm.agent.tracker.ProblemCode;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.admin;
 
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.Machine;
 import dev.fileswarm.agent.tracker.MemberClient;

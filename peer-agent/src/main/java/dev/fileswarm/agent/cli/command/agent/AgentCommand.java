@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.app.localapi.LocalApi;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
@@ -12,12 +15,9 @@ import dev.fileswarm.agent.cli.home.PortRange;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.daemon.Agent;
-import dev.fileswarm.agent.gateway.GatewaySettings;
-import dev.fileswarm.agent.localapi.LocalApi;
-import dev.fileswarm.agent.metrics.AgentMetrics;
-import dev.fileswarm.agent.metrics.MetricsServer;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.fleet.metrics.AgentMetrics;
+import dev.fileswarm.agent.fleet.metrics.MetricsServer;
+import dev.fileswarm.agent.gateway.http.GatewaySettings;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.GatewayService;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.demo.Demo;
+import dev.fileswarm.agent.cli.demo.DemoFailure;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.demo.Demo;
-import dev.fileswarm.agent.demo.DemoFailure;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.util.Map;

@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.app.daemon.AgentSettings;
+import dev.fileswarm.agent.app.daemon.StartCheck;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -9,15 +12,12 @@ import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.daemon.AgentSettings;
-import dev.fileswarm.agent.daemon.StartCheck;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerInfo;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
-import dev.fileswarm.agent.transport.FileModes;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Member;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
-import dev.fileswarm.agent.transfer.KnownPeers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

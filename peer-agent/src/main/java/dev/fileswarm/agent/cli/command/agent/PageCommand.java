@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.page.WebPage;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
-import dev.fileswarm.agent.page.WebPage;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
-import dev.fileswarm.agent.daemon.Agent;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;

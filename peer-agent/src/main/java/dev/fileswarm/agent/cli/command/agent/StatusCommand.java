@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.daemon.DuplicateIdentity;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;

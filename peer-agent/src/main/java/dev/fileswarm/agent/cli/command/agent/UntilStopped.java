@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.agent;
 
-import dev.fileswarm.agent.daemon.Agent;
+import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.WhyReport;
 import java.util.List;

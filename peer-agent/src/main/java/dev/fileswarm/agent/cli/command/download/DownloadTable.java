@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.download.job.StoredDownloads;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.PeerShare;
+import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.download.job.StoredDownloads;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

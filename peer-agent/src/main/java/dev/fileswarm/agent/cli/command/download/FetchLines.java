@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.TextWidth;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.service.Transports;
 import dev.fileswarm.agent.service.TreeReport;
-import dev.fileswarm.agent.text.TextWidth;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.ChunkNumbers;
@@ -7,16 +10,13 @@ import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.cli.values.Seconds;
-import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerName;
+import dev.fileswarm.agent.peer.transfer.TransportChoice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.TreeRequest;
-import dev.fileswarm.agent.transfer.TransportChoice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

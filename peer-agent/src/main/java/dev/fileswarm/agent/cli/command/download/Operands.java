@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -7,15 +10,12 @@ import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.content.store.SafeFileName;
+import dev.fileswarm.agent.content.store.Spellings;
+import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FileRow;
-import dev.fileswarm.agent.store.SafeFileName;
-import dev.fileswarm.agent.store.Spellings;
-import dev.fileswarm.agent.store.StoreException;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ArtifactVersion;

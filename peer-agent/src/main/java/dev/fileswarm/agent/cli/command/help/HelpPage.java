@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.base.text.WordWrap;
 import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.output.Style;
-import dev.fileswarm.agent.text.WordWrap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;

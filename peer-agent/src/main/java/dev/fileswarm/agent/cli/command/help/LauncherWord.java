@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.people;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.TextArguments;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BroadcastReport;
 import java.io.IOException;

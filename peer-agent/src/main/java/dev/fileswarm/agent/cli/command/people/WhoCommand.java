@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.people;
 
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
@@ -7,7 +8,6 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.Times;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;

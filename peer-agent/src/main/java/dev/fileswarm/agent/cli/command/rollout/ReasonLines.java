@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.text.Printable;
+import dev.fileswarm.agent.base.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
-import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
 import dev.fileswarm.agent.service.SourceProblem;
 import dev.fileswarm.agent.service.WatchResult;
-import dev.fileswarm.agent.text.ShellWord;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.time.Duration;

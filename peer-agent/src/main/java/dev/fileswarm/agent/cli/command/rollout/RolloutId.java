@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.model.ArtifactName;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Rollout;
 

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Times;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.TagHistory;
 import java.time.Instant;

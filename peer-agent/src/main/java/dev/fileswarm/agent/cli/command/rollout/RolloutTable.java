@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.TextWidth;
 import dev.fileswarm.agent.cli.output.Style;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
-import dev.fileswarm.agent.text.Printable;
-import dev.fileswarm.agent.text.TextWidth;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.ArrayList;
 import java.util.List;

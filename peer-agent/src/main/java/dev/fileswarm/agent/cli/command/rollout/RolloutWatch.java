@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.Farewell;
-import dev.fileswarm.agent.localapi.AgentEndedException;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.rollout.Rollouts;
+import dev.fileswarm.agent.fleet.rollout.Rollouts;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ErrorCode;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.Count;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
-import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.ArrayList;
 import java.util.List;

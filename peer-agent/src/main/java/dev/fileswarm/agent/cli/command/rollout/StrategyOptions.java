@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.model.Strategy;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.TagChange;
-import dev.fileswarm.agent.text.ShellWord;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.cli.values.Seconds;
-import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeDiff;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.text.Printable;
-import dev.fileswarm.agent.tree.PathFilter;
-import dev.fileswarm.agent.tree.TreeDiff;
-import dev.fileswarm.agent.tree.TreeEntry;
-import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
-import dev.fileswarm.agent.model.ChunkIndex;
 import dev.fileswarm.agent.tracker.Holder;
 import dev.fileswarm.agent.tracker.Holders;
 import dev.fileswarm.agent.tracker.PeerEndpoint;

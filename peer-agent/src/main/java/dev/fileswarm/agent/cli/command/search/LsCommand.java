@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.TreeRows;
@@ -7,11 +8,10 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.Count;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.tree.PathFilter;
-import dev.fileswarm.agent.tree.TreeEntry;
-import dev.fileswarm.agent.tree.TreeIndex;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;

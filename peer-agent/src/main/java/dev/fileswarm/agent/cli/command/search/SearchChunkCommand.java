@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.ChunkNumbers;
-import dev.fileswarm.agent.model.ChunkIndex;
-import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.tracker.Holders;
 import java.io.IOException;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.shell.ShellHost.Question;
 import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.PeerName;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.LookupService.Offers;
-import dev.fileswarm.agent.shell.ShellHost.Question;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import java.io.IOException;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Seconds;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.text.Printable;
 import dev.fileswarm.agent.tracker.Holders;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.service;
 
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.text.Printable;
 import java.nio.file.Path;
 
 /** Quotes values for unit files, so that systemd expands nothing in them. See systemd.syntax(7) and systemd.service(5). */

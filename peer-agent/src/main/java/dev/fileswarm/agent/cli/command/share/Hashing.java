@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.MissingPath;
-import dev.fileswarm.agent.hash.ContentHasher;
-import dev.fileswarm.agent.hash.FileChangingException;
-import dev.fileswarm.agent.hash.HashedFile;
-import dev.fileswarm.agent.hash.MadeUpFileException;
-import dev.fileswarm.agent.model.ChunkLayout;
+import dev.fileswarm.agent.content.hash.ContentHasher;
+import dev.fileswarm.agent.content.hash.FileChangingException;
+import dev.fileswarm.agent.content.hash.HashedFile;
+import dev.fileswarm.agent.content.hash.MadeUpFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

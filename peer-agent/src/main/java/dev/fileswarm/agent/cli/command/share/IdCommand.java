@@ -1,18 +1,18 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.model.ContentId;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.ScanResult;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.text.Printable;
-import dev.fileswarm.agent.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.tree.scan.ScanOptions;
-import dev.fileswarm.agent.tree.scan.ScanResult;
-import dev.fileswarm.agent.tree.share.TreePublisher;
+import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,19 +1,19 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.model.Count;
-import dev.fileswarm.agent.model.Reference;
+import dev.fileswarm.agent.content.tree.NameCollision;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.PathSample;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
-import dev.fileswarm.agent.text.Printable;
-import dev.fileswarm.agent.tree.NameCollision;
-import dev.fileswarm.agent.tree.TreePaths;
-import dev.fileswarm.agent.tree.scan.PathSample;
-import dev.fileswarm.agent.tree.scan.ScanSummary;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;

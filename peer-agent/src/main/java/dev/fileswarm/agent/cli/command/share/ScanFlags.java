@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,16 +1,16 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.home.Home;
-import dev.fileswarm.agent.download.job.StoredDownloads;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.StoredShares;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.Share;
-import dev.fileswarm.agent.tree.share.StoredTrees;
-import dev.fileswarm.agent.tree.share.TreeCopy;
+import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
+import dev.fileswarm.agent.sharing.offer.StoredShares;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

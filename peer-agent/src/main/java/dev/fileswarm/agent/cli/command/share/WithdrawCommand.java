@@ -1,16 +1,16 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.offer.StoredShares;
+import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Share;
-import dev.fileswarm.agent.store.Spellings;
-import dev.fileswarm.agent.tree.share.SharedTrees;
+import dev.fileswarm.agent.sharing.offer.StoredShares;
+import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,9 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.artifact.WriterKey;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.NamedPeer;
@@ -10,13 +13,10 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.model.PeerKey;
-import dev.fileswarm.agent.model.PeerName;
-import dev.fileswarm.agent.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactWriter;
 import dev.fileswarm.agent.service.WriterChange;
-import dev.fileswarm.agent.text.ShellWord;
+import dev.fileswarm.agent.sharing.artifact.WriterKey;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

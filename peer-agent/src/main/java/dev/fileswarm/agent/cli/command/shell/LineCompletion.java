@@ -2,11 +2,11 @@ package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.people.PrivateCommand;
+import dev.fileswarm.agent.cli.shell.OldWords;
+import dev.fileswarm.agent.cli.shell.Shell;
+import dev.fileswarm.agent.cli.shell.ShellCompletion;
 import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.ValueWords;
-import dev.fileswarm.agent.shell.OldWords;
-import dev.fileswarm.agent.shell.Shell;
-import dev.fileswarm.agent.shell.ShellCompletion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.shell;
 
-import dev.fileswarm.agent.shell.ShellConsole;
+import dev.fileswarm.agent.cli.shell.ShellConsole;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.shell;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.command.people.PrivateCommand;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.shell.ShellHost.Question;
+import dev.fileswarm.agent.cli.shell.ShellHost.Question;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.MissingParameterException;

@@ -2,11 +2,11 @@ package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.shell.PipedConsole;
-import dev.fileswarm.agent.shell.Shell;
-import dev.fileswarm.agent.shell.ShellConsole;
-import dev.fileswarm.agent.shell.TerminalConsole;
-import dev.fileswarm.agent.store.PrivateFiles;
+import dev.fileswarm.agent.cli.shell.PipedConsole;
+import dev.fileswarm.agent.cli.shell.Shell;
+import dev.fileswarm.agent.cli.shell.ShellConsole;
+import dev.fileswarm.agent.cli.shell.TerminalConsole;
+import dev.fileswarm.agent.content.store.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

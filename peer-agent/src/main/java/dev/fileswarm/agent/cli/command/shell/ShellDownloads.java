@@ -1,16 +1,16 @@
 package dev.fileswarm.agent.cli.command.shell;
 
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.download.DownloadTable;
 import dev.fileswarm.agent.cli.command.download.FetchLines;
 import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.shell.ShellConsole;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadStatus;
-import dev.fileswarm.agent.shell.ShellConsole;
-import dev.fileswarm.agent.text.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

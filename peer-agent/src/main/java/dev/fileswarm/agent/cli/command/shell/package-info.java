@@ -3,6 +3,6 @@
  * meanwhile.
  *
  * <p>It reuses the text of the download and people topics. It must not know other topics, or JLine, which
- * {@code dev.fileswarm.agent.shell} wraps.
+ * {@code dev.fileswarm.agent.cli.shell} wraps.
  */
 package dev.fileswarm.agent.cli.command.shell;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.store.SmallDisk;
+import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.peer.transfer.Await;
+import dev.fileswarm.agent.peer.transport.tcp.FreePort;
+import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.transfer.Await;
-import dev.fileswarm.agent.transport.tcp.FreePort;
-import dev.fileswarm.agent.transport.tcp.MachineAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

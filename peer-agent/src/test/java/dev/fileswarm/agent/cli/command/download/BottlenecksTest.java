@@ -2,9 +2,9 @@ package dev.fileswarm.agent.cli.command.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.model.ChunkLayout;
-import dev.fileswarm.agent.model.ContentId;
-import dev.fileswarm.agent.model.Digest;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.WhyReport;
 import java.lang.reflect.Field;

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
-import static dev.fileswarm.agent.tree.TestTree.describe;
+import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.store.SmallDisk;
-import dev.fileswarm.agent.tree.TestTree;
+import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.content.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.cli.command.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.localapi.LocalApiAddress;
+import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.transfer.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

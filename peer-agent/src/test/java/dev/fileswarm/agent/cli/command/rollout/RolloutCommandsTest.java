@@ -2,15 +2,15 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.text.TextWidth;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
-import dev.fileswarm.agent.text.TextWidth;
+import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import dev.fileswarm.agent.tracker.TrackerFeature;
-import dev.fileswarm.agent.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.command.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.model.ContentId;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import java.io.IOException;

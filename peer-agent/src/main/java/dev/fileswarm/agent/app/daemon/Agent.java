@@ -1,0 +1,482 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.model.AgentVersion;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.Timers;
+import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.peer.transfer.KnownPeers;
+import dev.fileswarm.agent.peer.transfer.Membership;
+import dev.fileswarm.agent.peer.transfer.PeerPool;
+import dev.fileswarm.agent.peer.transfer.PoolListeners;
+import dev.fileswarm.agent.peer.transfer.PoolSettings;
+import dev.fileswarm.agent.peer.transport.Lanes;
+import dev.fileswarm.agent.peer.transport.Listener;
+import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.agent.peer.transport.Traffic;
+import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
+import dev.fileswarm.agent.peer.transport.tcp.TcpTransport;
+import dev.fileswarm.agent.peer.transport.udp.DatagramTransport;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.AgentStatus;
+import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.DownloadsService;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.service.LookupService;
+import dev.fileswarm.agent.service.OfferReport;
+import dev.fileswarm.agent.service.OfferRequest;
+import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.ReadersService;
+import dev.fileswarm.agent.service.RolloutsService;
+import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.TrafficStatus;
+import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.artifact.Grants;
+import dev.fileswarm.agent.sharing.artifact.WriterKey;
+import dev.fileswarm.agent.sharing.connectivity.Connectivity;
+import dev.fileswarm.agent.sharing.download.job.JobManager;
+import dev.fileswarm.agent.sharing.download.targets.Meetings;
+import dev.fileswarm.agent.sharing.offer.ContentNames;
+import dev.fileswarm.agent.sharing.offer.LeftOffers;
+import dev.fileswarm.agent.sharing.offer.OfferSync;
+import dev.fileswarm.agent.sharing.offer.SessionKeeper;
+import dev.fileswarm.agent.sharing.offer.Shares;
+import dev.fileswarm.agent.sharing.offer.Sharing;
+import dev.fileswarm.agent.sharing.offer.Standing;
+import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.people.BanList;
+import dev.fileswarm.agent.sharing.people.ChatPins;
+import dev.fileswarm.agent.sharing.people.People;
+import dev.fileswarm.agent.sharing.people.TrackerLookups;
+import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.serve.SharedFiles;
+import dev.fileswarm.agent.tracker.Presence;
+import dev.fileswarm.agent.tracker.PresenceListener;
+import dev.fileswarm.agent.tracker.PresenceListeners;
+import dev.fileswarm.agent.tracker.SignOn;
+import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.BindException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * One running agent, from start to close: opens the store, listens for peers, goes online, serves and fetches.
+ *
+ * <p>What it is made of is opened in order and closed in the opposite one. Thread-safe.
+ */
+public final class Agent implements AgentService, AutoCloseable {
+
+    private static final Duration NOTABLE_SKEW = Duration.ofMinutes(5);
+
+    private final AgentSettings settings;
+    private final TrackerClient tracker;
+    private final OpenParts opened = new OpenParts();
+    private final CountDownLatch stopRequested = new CountDownLatch(1);
+    private final String trackerId;
+    private final Standing standing;
+    private final Library library;
+    private final SharedFiles sharedFiles;
+    private final Meetings meetings = new Meetings();
+    private final Traffic traffic = new Traffic(Clock.system());
+    private final Lanes lanes;
+    private final PeerPool pool;
+    private final Listener listener;
+    private final Presence presence;
+    private final HeldContent held;
+    private final Artifacts artifacts;
+
+    private final DownloadServices services;
+    private final LeftOffers leftOffers;
+    private final JobManager jobs;
+    private final People people;
+    private final BanList bans;
+    private final Grants grants;
+    private final Monitor monitor;
+    private final Advertising advertising;
+    private final DuplicateIdentity duplicate;
+
+    private Agent(AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told)
+            throws AgentException, IOException {
+        this.settings = settings;
+        this.tracker = tracker;
+        KnownPeers knownPeers = new KnownPeers(settings.knownPeersFile());
+        limit(settings.limits());
+        boolean isComplete = false;
+        try {
+            opened.add(HomeLock.tryLock(settings.lockFile()).orElseThrow(() -> inUse(settings)));
+            PeerIdentity identity = PeerIdentity.loadOrCreate(settings.keyFile());
+            KnownCluster cluster = KnownCluster.find(tracker, settings.clusterFile());
+            this.trackerId = cluster.trackerId();
+            Catalogue catalogue = opened.add(Catalogue.open(settings.storeFolder()));
+            ChatPins pins = new ChatPins(knownPeers, trackerId, told);
+            this.people = opened.add(new People(settings.name(), settings.home(), tracker, catalogue, pins, told));
+            this.bans = new BanList(catalogue, tracker);
+            this.grants = opened.add(new Grants(tracker.artifacts(), cluster.key(), catalogue));
+            ContentNames names = new ContentNames(this::sharedAs);
+            Sharing sharing = new Sharing(told, names);
+            this.library = new Library(sharing);
+            this.sharedFiles = opened.add(new SharedFiles(catalogue, library, sharing));
+            OfferSync offers = new OfferSync(tracker, settings.name(), sharedFiles);
+            this.standing = new Standing(sessions, told, offers, bans);
+            told.useNames(names::of);
+            Timers timers = opened.add(Timers.start("agent timers"));
+            TcpTransport transport = new TcpTransport(identity, TcpSettings.standard(), timers, traffic);
+            this.lanes = lanes();
+            this.pool = opened.add(pool(cluster, identity, told, transport, timers));
+            opened.add(people.start(pool, timers));
+            bans.onChange(pool::blocksChanged);
+            grants.onChange(pool::grantChanged);
+            this.duplicate = new DuplicateIdentity(settings.name(), identity.key(), transport, Clock.system());
+            this.listener = opened.add(listen(transport));
+            this.advertising = new Advertising(settings, tracker, pool, listener.port());
+            PresenceListener heard =
+                    new PresenceListeners(duplicate, standing, grants, people.heartbeats(), advertising);
+            this.presence =
+                    opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
+            people.watch(presence);
+            sharing.connect(presence.announcer(), pool, offers);
+            Shares shares = opened.add(new Shares(sharedFiles, offers, standing, told));
+
+            Path store = settings.storeFolder();
+            SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, told));
+            this.held = new HeldContent(catalogue, library, sharedFiles, shares, sharedTrees);
+            held.restore();
+            told.useNames(content -> sharedTrees.nameOf(content).orElseGet(() -> names.of(content)));
+            this.leftOffers = opened.add(new LeftOffers(catalogue, held::countPublished));
+            this.artifacts = new Artifacts(
+                    tracker,
+                    trackerId,
+                    settings.name(),
+                    new OwnSigner(identity),
+                    knownPeers,
+                    catalogue,
+                    grants,
+                    Clock.system());
+            this.services = DownloadServices.open(
+                    settings,
+                    held,
+                    new DownloadServices.Network(
+                            tracker, artifacts, people, pool, meetings, traffic, duplicate, connectivity()),
+                    told,
+                    opened);
+            this.jobs = services.jobs();
+            this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
+            serveLeft();
+            held.startChecks(this::recheckFiles, opened);
+            advertising.schedule(timers);
+            isComplete = true;
+        } finally {
+            if (!isComplete) opened.close();
+        }
+    }
+
+    /**
+     * Starts an agent; it goes online by itself, now or when the tracker can be reached.
+     *
+     * @throws AgentException if it cannot start, saying why
+     */
+    public static Agent start(AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told)
+            throws AgentException, IOException {
+        try {
+            return new Agent(settings, tracker, sessions, told);
+        } catch (StoreException e) {
+            throw e.kind() == StoreException.Kind.LOCKED ? inUse(settings) : DiskProblems.of(e);
+        }
+    }
+
+    /** The TCP port that peers reach it at. */
+    public int tcpPort() {
+        return listener.port();
+    }
+
+    /** Live details for the web page. */
+    public AgentMonitor monitor() {
+        return monitor;
+    }
+
+    /** Whether the tracker has answered, and was there when it was last asked. */
+    public boolean isOnline() {
+        return standing.isOnline();
+    }
+
+    /**
+     * Waits until this peer is online, or the tracker has turned out to be away.
+     *
+     * @throws AgentException if the tracker refuses it
+     */
+    public void awaitOnline(Duration longest) throws InterruptedException, AgentException {
+        TrackerException refusal = standing.awaitFirstAnswer(longest);
+        if (refusal == null) return;
+        String code = refusal instanceof TrackerProblemException problem ? problem.code() : "tracker-refused";
+        throw new AgentException(
+                AgentException.Kind.NOT_ALLOWED, code, "the tracker rejected this peer: " + refusal.getMessage(), "");
+    }
+
+    /** Gives this agent the rights of a writer key for as long as it runs. It must be online. */
+    public void useWriterKey(WriterKey key) throws AgentException {
+        artifacts.useWriterKey(key);
+    }
+
+    /** From now on downloads outlive this agent; those that an earlier one was at are gone on with, and what they left is checked. */
+    public void goOn() {
+        jobs.becomeLongLived();
+        services.subscriptions().start();
+        advertising.advertise();
+        serveLeft();
+    }
+
+    private int runningDownloads() {
+        return jobs.countRunning() + services.streams().countRunning();
+    }
+
+    private void serveLeft() {
+        Thread.ofPlatform().daemon().name("serve what was left").start(jobs::servePartialData);
+    }
+
+    /** Whether others have left it something that nobody waits for: offers, or downloads that run. */
+    public boolean isLeftWithMore() {
+        return leftOffers.areThere()
+                || jobs.hasBackgroundWork()
+                || services.subscriptions().needsAgent();
+    }
+
+    /** Waits until somebody has asked it to stop. */
+    public void awaitStop() throws InterruptedException {
+        stopRequested.await();
+    }
+
+    @Override
+    public LookupService lookups() {
+        return TrackerLookups.ofAgent(tracker, standing::isOnline, settings.home());
+    }
+
+    @Override
+    public AgentStatus status() {
+        return new AgentStatus(
+                settings.name().value(),
+                tracker.url(),
+                trackerId,
+                standing.state(),
+                listener.port(),
+                lanes.port() == 0 ? null : (Integer) lanes.port(),
+                sharedFiles.count(),
+                runningDownloads(),
+                pool.peers().size(),
+                pool.uploadedBytes(),
+                ProcessHandle.current().pid(),
+                settings.home().toString(),
+                duplicate.isDetected() ? true : null,
+                AgentVersion.CURRENT);
+    }
+
+    @Override
+    public List<Share> shares() {
+        return held.shares().list();
+    }
+
+    @Override
+    public OfferReport offer(OfferRequest request, AgentListener told)
+            throws AgentException, IOException, InterruptedException {
+        OfferReport report = DiskProblems.explaining(() -> held.shares().offer(request, told));
+        duplicate.awaitWarning().ifPresent(warning -> told.on(new AgentEvent.Note(warning)));
+        return report;
+    }
+
+    @Override
+    public List<Share> withdraw(List<String> files) throws AgentException {
+        return held.withdraw(files);
+    }
+
+    @Override
+    public FetchReport fetch(FetchRequest request, AgentListener told)
+            throws AgentException, IOException, InterruptedException {
+        noteClockSkew(told);
+        return jobs.start(request, told).await();
+    }
+
+    @Override
+    public FetchReport stream(FetchRequest request, OutputStream out, AgentListener told)
+            throws AgentException, IOException, InterruptedException {
+        noteClockSkew(told);
+        return services.streams().start(request, out, told).await();
+    }
+
+    private void noteClockSkew(AgentListener told) {
+        if (tracker.clock().skew().abs().compareTo(NOTABLE_SKEW) < 0) return;
+        told.on(new AgentEvent.Note(
+                "this machine's clock is " + tracker.clock().describeSkew() + "; correct the one that is wrong"));
+    }
+
+    @Override
+    public TrafficStatus limit(Limits limits) {
+        if (limits.upBytesPerSecond() != null) traffic.up().limitBytesPerSecond(limits.upBytesPerSecond());
+        if (limits.downBytesPerSecond() != null) traffic.down().limitBytesPerSecond(limits.downBytesPerSecond());
+        return traffic();
+    }
+
+    @Override
+    public TrafficStatus traffic() {
+        return TrafficStatus.of(traffic);
+    }
+
+    @Override
+    public void askFirst(String address) {
+        tracker.askFirst(TrackerAddress.parse(address));
+        presence.check();
+    }
+
+    @Override
+    public TreesService trees() {
+        return services.trees();
+    }
+
+    @Override
+    public RolloutsService rollouts() {
+        return new OwnSource(tracker, held.trees(), duplicate, settings.name()).rollouts();
+    }
+
+    @Override
+    public Connectivity connectivity() {
+        return advertising.connectivity();
+    }
+
+    @Override
+    public ReadersService readers() {
+        return services.trees().artifacts().readers();
+    }
+
+    @Override
+    public SubscriptionsService subscriptions() {
+        return services.subscriptions();
+    }
+
+    @Override
+    public Gateways gateway() {
+        return services.gateways();
+    }
+
+    @Override
+    public PeopleService people() {
+        return people;
+    }
+
+    @Override
+    public DownloadsService downloads() {
+        return jobs;
+    }
+
+    @Override
+    public void stop() {
+        leftOffers.stopped();
+        if (stopRequested.getCount() > 0) people.tellStopped();
+        stopRequested.countDown();
+    }
+
+    @Override
+    public boolean stopUnlessNeeded() {
+        if (services.gateways().isRunning()) return false;
+        if (isLeftWithMore() || runningDownloads() > 0 || !people.privateTalks().isEmpty()) return false;
+        stopRequested.countDown();
+        return true;
+    }
+
+    /** Goes offline at once, says goodbye to peers, and closes everything. */
+    @Override
+    public void close() {
+        stopRequested.countDown();
+        presence.signOut();
+        opened.close();
+    }
+
+    void recheckTrees() {
+        held.trees().recheck(/* evenIfNotDue= */ true);
+    }
+
+    void recheckFiles() {
+        sharedFiles.recheck();
+        jobs.retryAfterDiskFailures();
+    }
+
+    private Listener listen(TcpTransport transport) throws IOException, AgentException {
+        try {
+            return transport.listen(
+                    settings.bind().orElse(null),
+                    settings.tcp().first(),
+                    settings.tcp().last(),
+                    duplicate.watching(pool::accept));
+        } catch (BindException e) {
+            throw new AgentException(
+                    AgentException.Kind.FAILED,
+                    "port-unavailable",
+                    e.getMessage(),
+                    "choose other ports with --port-range, or with \"port-range\" in config.toml");
+        }
+    }
+
+    private Lanes lanes() {
+        Optional<DatagramTransport> udp = UdpLanes.open(settings, traffic);
+        return udp.isPresent() ? opened.add(udp.get()) : Lanes.NONE;
+    }
+
+    private PeerPool pool(
+            KnownCluster cluster, PeerIdentity identity, AgentLog told, TcpTransport transport, Timers timers) {
+        return new PeerPool(
+                new Membership(
+                        cluster.trackerId(),
+                        settings.name(),
+                        identity.key(),
+                        cluster.key(),
+                        standing::credential,
+                        grants),
+                name -> people.blockList().isBlocked(name) || bans.isBanned(name),
+                (content, scope) -> library.find(content, scope).orElse(null),
+                transport,
+                lanes,
+                new PoolListeners(told, people.links(), meetings),
+                PoolSettings.standard(settings.software(), settings.compression()),
+                tracker.clock(),
+                timers);
+    }
+
+    private Presence.Identity identity(PeerIdentity identity, KnownCluster cluster) {
+        return new Presence.Identity(
+                settings.name(),
+                new OwnSigner(identity),
+                new SignOn.ListenPorts(
+                        settings.tcp().reachedAt(listener.port()),
+                        settings.udp().reachedAt(lanes.port())),
+                settings.joinSecret().orElse(null),
+                cluster.trackerId());
+    }
+
+    private List<SharedEntry> sharedAs(ContentId content) {
+        return sharedFiles.sharedAs(content);
+    }
+
+    private static AgentException inUse(AgentSettings settings) {
+        return new AgentException(
+                ErrorCode.HOME_IN_USE,
+                "another agent or download is using " + settings.home(),
+                "wait for it to finish, or stop it: fileswarm stop");
+    }
+}

@@ -1,0 +1,47 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.peer.transfer.Compression;
+import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.service.Subscription;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Who an agent is, where it keeps things, where it listens, and where others reach it.
+ *
+ * @param home folder of the identity; must exist
+ * @param joinSecret for taking the name at a closed tracker
+ * @param bind the address to listen on; empty for all
+ * @param host what others reach it at, beside the address that the tracker sees; empty for nothing else
+ * @param limits of what is sent and received, to begin with
+ * @param subscriptions those that the settings define
+ * @param software name and version, told to other peers
+ */
+public record AgentSettings(
+        PeerName name,
+        Path home,
+        Path keyFile,
+        Path knownPeersFile,
+        Path storeFolder,
+        Optional<String> joinSecret,
+        Optional<InetAddress> bind,
+        PortSettings tcp,
+        PortSettings udp,
+        Optional<String> host,
+        Limits limits,
+        Compression compression,
+        List<Subscription> subscriptions,
+        String software) {
+    /** Held by the one process that is the agent of this home. */
+    Path lockFile() {
+        return home.resolve(HomeLock.FILE);
+    }
+
+    /** Which cluster this home belongs to. */
+    Path clusterFile() {
+        return home.resolve("cluster.json");
+    }
+}

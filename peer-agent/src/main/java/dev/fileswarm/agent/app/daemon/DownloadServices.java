@@ -1,0 +1,115 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.fleet.subscription.Subscriptions;
+import dev.fileswarm.agent.fleet.subscription.TreeAccess;
+import dev.fileswarm.agent.peer.transfer.DownLine;
+import dev.fileswarm.agent.peer.transfer.PeerPool;
+import dev.fileswarm.agent.peer.transport.Traffic;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ShrinkGuard;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.connectivity.Connectivity;
+import dev.fileswarm.agent.sharing.download.job.JobManager;
+import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
+import dev.fileswarm.agent.sharing.download.targets.HolderFinder;
+import dev.fileswarm.agent.sharing.download.targets.JobTargets;
+import dev.fileswarm.agent.sharing.download.targets.Meetings;
+import dev.fileswarm.agent.sharing.download.targets.StreamDownloads;
+import dev.fileswarm.agent.sharing.download.targets.Transfers;
+import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
+import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
+import dev.fileswarm.agent.sharing.download.targets.TreeOwners;
+import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
+import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.people.People;
+import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
+import dev.fileswarm.agent.sharing.tree.share.IndexCache;
+import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
+import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
+import dev.fileswarm.agent.swarm.download.engine.PoolDialer;
+import dev.fileswarm.agent.tracker.FeedEvent;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import java.io.IOException;
+import org.jspecify.annotations.NullMarked;
+
+/** The parts of an agent that download: jobs, streams, trees, subscriptions and the gateway. */
+@NullMarked
+record DownloadServices(
+        JobManager jobs, StreamDownloads streams, Trees trees, Subscriptions subscriptions, Gateways gateways) {
+
+    /** How the agent reaches the tracker and other peers. */
+    record Network(
+            TrackerClient tracker,
+            Artifacts artifacts,
+            People people,
+            PeerPool pool,
+            Meetings meetings,
+            Traffic traffic,
+            DuplicateIdentity duplicate,
+            Connectivity connectivity) {}
+
+    /** Assembles the parts, and adds those that need closing to {@code opened}. */
+    static DownloadServices open(
+            AgentSettings settings, HeldContent storage, Network network, AgentLog log, OpenParts opened)
+            throws AgentException, IOException {
+        UnfinishedFiles unfinished = opened.add(new UnfinishedFiles(storage.library(), storage.files()));
+        DownLine line = new DownLine(network.traffic());
+        TreeOwners owners = new TreeOwners();
+        HolderFinder finder = new HolderFinder(
+                network.tracker(),
+                settings.name(),
+                network.pool()::peers,
+                content -> network.people().owners(content, owners.of(content)));
+        Transfers transfers =
+                new Transfers(storage.library(), finder, new PoolDialer(network.pool()), network.meetings(), line);
+
+        IndexCache indexCache = opened.add(new IndexCache(settings.storeFolder().resolve("indexes")));
+        TreeIndexes indexes = new TreeIndexes(indexCache, transfers, owners);
+        HeldTrees held = new HeldTrees(storage.library());
+        TreeSeeder seeder = new TreeSeeder(storage.trees());
+        Artifacts artifacts = network.artifacts();
+        Trees trees = new Trees(
+                storage.trees(),
+                new TreePublisher(
+                        storage.trees(),
+                        artifacts,
+                        new ShrinkGuard(network.tracker().artifacts(), settings.name())),
+                artifacts,
+                indexes,
+                new TreeEstimates(indexes, held),
+                network.duplicate(),
+                network.connectivity());
+        StreamDownloads streams =
+                new StreamDownloads(transfers, indexes, settings.storeFolder().resolve("streams"));
+
+        JobTargets targets = new JobTargets(unfinished, transfers, indexes, seeder, held);
+        FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);
+        JobManager jobs = opened.add(
+                new JobManager(storage.catalogue(), targets, formerFiles, line, storage.shares()::seeded, log::say));
+
+        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder);
+        Subscriptions subscriptions = opened.add(new Subscriptions(
+                settings.home(),
+                settings.subscriptions(),
+                network.tracker().subscriptions(),
+                artifacts,
+                access,
+                log::say));
+        network.people().forwardEventsTo(event -> {
+            artifacts.grants().on(event);
+            subscriptions.on(event);
+            network.connectivity().on(event);
+        });
+        artifacts.grants().onChange(_ -> subscriptions.on(new FeedEvent.ReadersChanged()));
+
+        Gateways.Parts parts = new Gateways.Parts(
+                network.tracker(),
+                network.people(),
+                artifacts,
+                storage.library(),
+                indexCache,
+                transfers,
+                network.pool());
+        return new DownloadServices(jobs, streams, trees, subscriptions, opened.add(new Gateways(settings, parts)));
+    }
+}

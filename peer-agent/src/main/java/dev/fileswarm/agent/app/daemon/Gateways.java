@@ -1,0 +1,186 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.gateway.http.ArtifactReader;
+import dev.fileswarm.agent.gateway.http.ArtifactsRoute;
+import dev.fileswarm.agent.gateway.http.FilesRoute;
+import dev.fileswarm.agent.gateway.http.GatewayFolder;
+import dev.fileswarm.agent.gateway.http.GatewayServer;
+import dev.fileswarm.agent.gateway.http.GatewaySettings;
+import dev.fileswarm.agent.gateway.http.Links;
+import dev.fileswarm.agent.gateway.http.ModificationTimes;
+import dev.fileswarm.agent.gateway.http.OfferedFiles;
+import dev.fileswarm.agent.gateway.http.Route;
+import dev.fileswarm.agent.gateway.http.ServedArtifacts;
+import dev.fileswarm.agent.gateway.http.hub.HubRoutes;
+import dev.fileswarm.agent.gateway.mirror.Mirrors;
+import dev.fileswarm.agent.peer.transfer.PeerPool;
+import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.GatewayService;
+import dev.fileswarm.agent.service.GatewayUsage;
+import dev.fileswarm.agent.service.LinkRequest;
+import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.SignedLink;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.download.targets.OnDemandTransfers;
+import dev.fileswarm.agent.sharing.download.targets.Transfers;
+import dev.fileswarm.agent.sharing.tree.share.IndexCache;
+import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Assembles an agent's HTTP gateway when it is asked for. An agent without one loads none of its classes. Thread-safe. */
+@NullMarked
+public final class Gateways implements GatewayService, AutoCloseable {
+    /** The parts of the agent that a gateway uses. */
+    record Parts(
+            TrackerClient tracker,
+            PeopleService people,
+            Artifacts artifacts,
+            Library library,
+            IndexCache indexes,
+            Transfers transfers,
+            PeerPool pool) {}
+
+    private record Running(
+            GatewaySettings settings,
+            Address address,
+            Links links,
+            ContentReader reader,
+            HubRoutes hub,
+            GatewayServer server) {}
+
+    private final AgentSettings agent;
+    private final Parts parts;
+
+    private final OpenParts opened = new OpenParts();
+
+    private volatile @Nullable Running running;
+    private volatile boolean isAgentLongLived;
+
+    Gateways(AgentSettings agent, Parts parts) {
+        this.agent = agent;
+        this.parts = parts;
+    }
+
+    /** Lets other commands start the gateway, because the agent runs until it is stopped. */
+    public void becomeLongLived() {
+        isAgentLongLived = true;
+    }
+
+    @Override
+    public synchronized Address ensureRunning(Options options) throws AgentException, IOException {
+        if (!isAgentLongLived) {
+            throw new AgentException(
+                    ErrorCode.HOME_IN_USE,
+                    "a download in the foreground is using this home, and a gateway would end with it",
+                    "wait for it to finish, or stop it: fileswarm stop");
+        }
+        GatewaySettings settings = GatewaySettings.of(options);
+        Running gateway = running;
+        if (gateway == null) return start(settings);
+        if (gateway.settings().equals(settings)) return gateway.address();
+        // Replacing it would break its downloads, and could drop an option that protects it.
+        throw new AgentException(
+                ErrorCode.HOME_IN_USE,
+                "the agent already runs a gateway with other options, at "
+                        + gateway.address().url() + "/",
+                "run \"fileswarm stop\" and repeat this command; or add the options to config.toml, such as"
+                        + " gateway-trust = [\"NAME\"], and restart the agent");
+    }
+
+    /** Starts the gateway, which runs until it or the agent is closed. */
+    public synchronized Address start(GatewaySettings settings) throws AgentException, IOException {
+        if (isRunning()) throw new IllegalStateException("the gateway is already running");
+        try {
+            GatewayFolder folder = GatewayFolder.open(agent.storeFolder());
+            String token = folder.token();
+            Path scratch = folder.emptiedScratch();
+            ContentReader.Swarm swarm =
+                    new ContentReader.Swarm(parts.library(), new OnDemandTransfers(parts.transfers()));
+            ContentReader reader = opened.add(new ContentReader(
+                    folder.cache(),
+                    scratch,
+                    folder.incoming(),
+                    settings.cacheBytes(),
+                    settings.bounds().sources(),
+                    swarm));
+            ServedArtifacts served =
+                    new ServedArtifacts(parts.artifacts(), parts.tracker().artifacts(), settings.privateArtifacts());
+            ArtifactReader artifacts = new ArtifactReader(served, reader, parts.indexes());
+            OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
+            ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
+            List<PeerName> trusted = settings.trustedBy(agent.name());
+            Mirrors mirrors =
+                    opened.add(new Mirrors(mirrorParts(reader), folder.mirrorRecords(), trusted, settings.mirror()));
+            HubRoutes hub = new HubRoutes(artifacts, trusted, mirrors, times);
+            List<Route> routes =
+                    List.of(new FilesRoute(offers, reader, times), new ArtifactsRoute(artifacts, times), hub);
+            GatewayServer server = opened.add(GatewayServer.start(settings, token, routes));
+            int port = server.port();
+            String url = settings.url() == null ? url(settings, port) : settings.url();
+            Links links = new Links(
+                    url, settings.url() == null && settings.bind().isLoopbackAddress(), token, offers, served);
+            Address address = new Address(url, port, folder.tokenFile());
+            running = new Running(settings, address, links, reader, hub, server);
+            return address;
+        } finally {
+            if (!isRunning()) close();
+        }
+    }
+
+    private Mirrors.Parts mirrorParts(ContentReader reader) {
+        return new Mirrors.Parts(
+                agent.name(), parts.tracker(), parts.pool(), parts.artifacts().mirrorSignatures(), reader);
+    }
+
+    /** For the wildcard address, names the host that the agent advertises, else the machine's first address. */
+    private String url(GatewaySettings settings, int port) {
+        String host = settings.bind().getHostAddress();
+        if (settings.bind().isAnyLocalAddress()) {
+            host = agent.host()
+                    .or(() -> MachineAddresses.routable().stream().findFirst().map(InetAddress::getHostAddress))
+                    .orElse("localhost");
+        }
+        if (host.contains(":") && !host.startsWith("[")) host = "[" + host.replaceFirst("%.*", "") + "]";
+        return (settings.tls() == null ? "http://" : "https://") + host + ":" + port;
+    }
+
+    boolean isRunning() {
+        return running != null;
+    }
+
+    Optional<GatewayUsage> usage() {
+        return Optional.ofNullable(running)
+                .map(gateway -> gateway.reader()
+                        .usage(gateway.server().requests(), gateway.hub().misses()));
+    }
+
+    long cacheBytes() {
+        Running gateway = running;
+        return gateway == null ? 0 : gateway.reader().cacheBytes();
+    }
+
+    @Override
+    public SignedLink link(LinkRequest request) throws AgentException, IOException {
+        Running gateway = running;
+        if (gateway == null) throw GatewayService.notRunning();
+        return gateway.links().create(request);
+    }
+
+    @Override
+    public synchronized void close() {
+        running = null;
+        opened.close();
+    }
+}

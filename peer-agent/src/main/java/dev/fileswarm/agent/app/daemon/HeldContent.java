@@ -1,0 +1,67 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.time.Timers;
+import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.sharing.offer.Shares;
+import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.serve.SharedFiles;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The library, and the owners of the holds that outlast a restart: files and trees. */
+@NullMarked
+record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shares shares, SharedTrees trees) {
+    /** How often files that no peer reads are checked for changes, and missing disks for their return. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(20);
+
+    /** Announces the stored files, and restores the trees. The library must be connected to the tracker and the pool. */
+    void restore() throws IOException {
+        for (SharedEntry entry : files.list()) library.announce(entry.content());
+        trees.restore();
+    }
+
+    /** Counts the offered files and the pushed trees. */
+    int countPublished() {
+        return files.countOffers() + trees.countPushed();
+    }
+
+    /** A name or id that means both an offer and a tree means the offer; a path means everything below it. */
+    List<Share> withdraw(List<String> words) throws AgentException {
+        List<String> ofOffers = words.stream()
+                .filter(word -> !trees.has(word) || shares.has(word))
+                .toList();
+        List<String> ofTrees = words.stream()
+                .filter(word -> word.startsWith("/") || (trees.has(word) && !shares.has(word)))
+                .toList();
+        List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers));
+        withdrawn.addAll(trees.withdraw(ofTrees));
+        if (withdrawn.isEmpty()) trees.requireNoSnapshot(ofTrees);
+        return withdrawn;
+    }
+
+    /**
+     * Starts the periodic checks. Each has a platform thread of its own: a network folder that does not answer blocks it, and a
+     * blocked virtual thread would take a processor from all others.
+     */
+    void startChecks(Runnable checkFiles, OpenParts opened) {
+        repeat(opened.add(Timers.start("recheck shared files")), checkFiles);
+        repeat(opened.add(Timers.start("recheck shared trees")), () -> trees.recheck(/* evenIfNotDue= */ false));
+    }
+
+    private static void repeat(Timers timers, Runnable check) {
+        timers.after(CHECK_INTERVAL, () -> {
+            try {
+                check.run();
+            } finally {
+                repeat(timers, check);
+            }
+        });
+    }
+}

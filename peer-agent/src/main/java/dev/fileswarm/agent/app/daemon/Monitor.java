@@ -1,0 +1,158 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.peer.transfer.ActiveUpload;
+import dev.fileswarm.agent.peer.transfer.PeerPool;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ChatMessage;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.GatewayUsage;
+import dev.fileswarm.agent.service.ServedTree;
+import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.Transports;
+import dev.fileswarm.agent.service.Upload;
+import dev.fileswarm.agent.sharing.download.job.JobManager;
+import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.people.People;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
+import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** The agent's side of {@link AgentMonitor}. */
+@NullMarked
+record Monitor(
+        TrackerClient tracker,
+        People people,
+        Library library,
+        PeerPool pool,
+        JobManager jobs,
+        Gateways gateways,
+        AgentLog log,
+        Path storeFolder)
+        implements AgentMonitor {
+    @Override
+    public Optional<String> site() {
+        return tracker.site();
+    }
+
+    @Override
+    public boolean isGatewayRunning() {
+        return gateways.isRunning();
+    }
+
+    @Override
+    public long gatewayCacheBytes() {
+        return gateways.cacheBytes();
+    }
+
+    @Override
+    public Optional<GatewayUsage> gatewayUsage() {
+        return gateways.usage();
+    }
+
+    @Override
+    public long tableRevision() {
+        return people.tableRevision();
+    }
+
+    @Override
+    public boolean isTableTruncated() {
+        return people.isTableTruncated();
+    }
+
+    @Override
+    public List<String> onlinePeers() {
+        return people.online();
+    }
+
+    @Override
+    public List<ArtifactVersion> artifacts() throws AgentException {
+        return TrackerProblems.explaining(() -> tracker.artifacts().latest(null, null, Integer.MAX_VALUE).stream()
+                .map(ArtifactVersion::of)
+                .toList());
+    }
+
+    @Override
+    public int completeCopies(ContentId content) throws AgentException {
+        try {
+            return tracker.content(content).completeHolders();
+        } catch (TrackerException e) {
+            AgentException problem = TrackerProblems.of(e);
+            if (problem.kind() == AgentException.Kind.NOT_FOUND) return 0;
+            throw problem;
+        }
+    }
+
+    @Override
+    public Map<String, String> treeDownloads() {
+        Map<String, String> references = new HashMap<>();
+        for (FetchRequest request : jobs.requests()) {
+            if (request instanceof FetchRequest.Tree wanted)
+                references.put(request.target().toString(), wanted.tree().reference());
+        }
+        return references;
+    }
+
+    @Override
+    public ChunkSet heldChunks(ContentId content) {
+        return library.held(content);
+    }
+
+    @Override
+    public Optional<Transports> transports(String peer, ContentId content) {
+        return pool.find(new PeerName(peer)).map(remote -> Transports.of(remote.carried(content)));
+    }
+
+    @Override
+    public List<Upload> uploads() {
+        return pool.uploads().stream().map(this::describe).toList();
+    }
+
+    private Upload describe(ActiveUpload upload) {
+        long bytes = upload.carried().bytes();
+        return new Upload(
+                upload.peer().value(),
+                log.nameOf(upload.content()),
+                upload.content().toString(),
+                bytes,
+                bytes * 1_000 / Math.max(1_000, upload.elapsed().toMillis()),
+                Transports.of(upload.carried()));
+    }
+
+    @Override
+    public List<ServedTree> servedTrees() throws IOException {
+        return StoredTrees.list(storeFolder).stream()
+                .filter(copy -> copy.missingSinceMillis() == 0)
+                .map(copy -> new ServedTree(
+                        copy.artifact() + ":v" + copy.version(),
+                        copy.origin().name().toLowerCase(Locale.ROOT),
+                        copy.body(),
+                        copy.path(),
+                        copy.include().isEmpty() && copy.exclude().isEmpty()))
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public List<ChatMessage> messages() {
+        return people.history().list();
+    }
+
+    @Override
+    public void deleteConversation(String conversation) {
+        people.history().delete(conversation);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.fleet.rollout.Rollouts;
+import dev.fileswarm.agent.service.SourceProblem;
+import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** What a watch inside the agent has: the agent's tracker, and its knowledge of the copies that it serves. */
+@NullMarked
+record OwnSource(TrackerClient tracker, SharedTrees trees, DuplicateIdentity duplicate, PeerName self)
+        implements Rollouts.Tracker, Rollouts.Source {
+    Rollouts rollouts() {
+        return new Rollouts(this, this);
+    }
+
+    @Override
+    public <T> T read(Rollouts.Call<T> call) throws IOException {
+        return call.make(tracker);
+    }
+
+    @Override
+    public Optional<SourceProblem> problemWith(Reference version) {
+        if (duplicate.isDetected() && trees.has(version.toString())) {
+            return Optional.of(new SourceProblem(
+                    "duplicate-identity",
+                    DuplicateIdentity.problem(self.value()) + ": " + DuplicateIdentity.CAUSE,
+                    DuplicateIdentity.cure(self.value()),
+                    /* hidesCopies= */ true));
+        }
+        return trees.changeSincePush(version.toString())
+                .map(change -> new SourceProblem(
+                        "file-changed",
+                        change + " since the push, and no other online machine holds all of " + version,
+                        "push again; with --snapshot, later changes do not affect a version",
+                        /* hidesCopies= */ false));
+    }
+}

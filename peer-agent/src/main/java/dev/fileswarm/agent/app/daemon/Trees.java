@@ -1,0 +1,199 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.ArtifactTag;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ArtifactWriter;
+import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchEstimate;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.OldVersion;
+import dev.fileswarm.agent.service.PushReport;
+import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.RolloutRequest;
+import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.WriterChange;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.connectivity.Connectivity;
+import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
+import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
+import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The agent's side of {@link TreesService}. */
+@NullMarked
+record Trees(
+        SharedTrees shared,
+        TreePublisher publisher,
+        Artifacts artifacts,
+        TreeIndexes indexes,
+        TreeEstimates estimates,
+        DuplicateIdentity duplicate,
+        Connectivity connectivity)
+        implements TreesService {
+    @Override
+    public PushReport push(PushRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        PushReport report = DiskProblems.explaining(() -> publisher.push(request, listener));
+        duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
+        connectivity
+                .checkSubscribers(
+                        report.version(), PushTarget.parse(request.name()).tag())
+                .ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
+        return report;
+    }
+
+    @Override
+    public List<Share> changedCopies() {
+        return shared.changed();
+    }
+
+    @Override
+    public ResolvedVersion resolve(String reference) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.resolve(parse(reference)));
+    }
+
+    @Override
+    public List<ArtifactVersion> versions(String reference, int limit)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.versions(parse(reference), limit));
+    }
+
+    @Override
+    public List<ArtifactTag> tags(String reference) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.tags(parse(reference)));
+    }
+
+    @Override
+    public TagChange tag(String reference, String tag, boolean allowEmpty)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> {
+            if (!allowEmpty) artifacts.requireNotEmptying(parse(reference), parseTag(tag));
+            return artifacts.tag(parse(reference), parseTag(tag));
+        });
+    }
+
+    @Override
+    public TagChange startRollout(RolloutRequest request, boolean allowEmpty)
+            throws AgentException, IOException, InterruptedException {
+        Reference version = parse(request.reference());
+        Reference.Tag tag = parseTag(request.tag());
+        return DiskProblems.explaining(() -> {
+            if (!allowEmpty) artifacts.requireNotEmptying(version, tag);
+            return artifacts.startRollout(version, tag, request.strategy());
+        });
+    }
+
+    @Override
+    public void checkRollout(RolloutRequest request) throws AgentException, IOException {
+        Reference artifact = parse(request.reference());
+        artifacts.requireWritable(
+                new PushTarget(artifact.owner(), artifact.name(), parseTag(request.tag()), request.strategy()));
+    }
+
+    @Override
+    public TagChange rollBack(RolloutRequest request, boolean further)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() ->
+                artifacts.rollBack(parse(request.reference()), parseTag(request.tag()), request.strategy(), further));
+    }
+
+    @Override
+    public List<OldVersion> oldVersions(String artifact, int keep)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.oldVersions(parse(artifact), keep));
+    }
+
+    @Override
+    public List<ArtifactWriter> writers(String artifact) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.writers(parse(artifact)));
+    }
+
+    @Override
+    public WriterChange addWriter(String artifact, String peer)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.addWriter(parse(artifact), parsePeer(peer)));
+    }
+
+    @Override
+    public WriterChange addWriterKey(String artifact, String name, String publicKey)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(
+                () -> artifacts.addWriterKey(parse(artifact), parsePeer(name), PeerKey.parse(publicKey)));
+    }
+
+    @Override
+    public WriterChange removeWriter(String artifact, String peer)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.removeWriter(parse(artifact), parsePeer(peer)));
+    }
+
+    @Override
+    public ArtifactVersion untag(String artifact, String tag) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> artifacts.untag(parse(artifact), parseTag(tag)));
+    }
+
+    @Override
+    public String remove(String reference, boolean untag) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> publisher.remove(parse(reference), untag));
+    }
+
+    @Override
+    public String index(ArtifactVersion version, FetchOptions options, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(
+                () -> indexes.fetch(version, options, listener).toString());
+    }
+
+    @Override
+    public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> estimates.estimate(request, listener));
+    }
+
+    private static PeerName parsePeer(String peer) throws AgentException {
+        try {
+            return new PeerName(peer);
+        } catch (IllegalArgumentException e) {
+            throw new AgentException(
+                    AgentException.Kind.USAGE,
+                    "name-invalid",
+                    String.valueOf(e.getMessage()),
+                    "list the peers: fileswarm who");
+        }
+    }
+
+    private static Reference.Tag parseTag(String tag) throws AgentException {
+        try {
+            return new Reference.Tag(tag);
+        } catch (IllegalArgumentException e) {
+            throw new AgentException(
+                    ErrorCode.BAD_REFERENCE, String.valueOf(e.getMessage()), "use a tag such as stable or 1.4.2");
+        }
+    }
+
+    private static Reference parse(String reference) throws AgentException {
+        try {
+            return Reference.parse(reference);
+        } catch (IllegalArgumentException e) {
+            throw new AgentException(
+                    ErrorCode.BAD_REFERENCE,
+                    String.valueOf(e.getMessage()),
+                    "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
+        }
+    }
+}

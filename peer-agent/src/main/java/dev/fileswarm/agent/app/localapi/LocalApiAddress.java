@@ -1,0 +1,67 @@
+package dev.fileswarm.agent.app.localapi;
+
+import dev.fileswarm.agent.app.daemon.HomeLock;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Where the running agent's local API is, as it stands in a file of the home that only its owner can read.
+ *
+ * @param token what a request must show
+ * @param pid the agent's process
+ * @param revision of the agent's local API; 0 up to release 0.2.0
+ */
+public record LocalApiAddress(int port, String token, long pid, int revision) {
+    /** Raise it in a release that changes what a call takes, returns or guarantees. */
+    public static final int REVISION = 2;
+
+    /** The file's name within a home. */
+    public static final String FILE_NAME = "agent.json";
+
+    /** Tokens of the agents that this process runs. */
+    private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
+
+    public static String newToken() {
+        byte[] random = new byte[32];
+        new SecureRandom().nextBytes(random);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+    }
+
+    /** What the file says, if its agent is alive. */
+    public static Optional<LocalApiAddress> read(Path file) throws IOException {
+        if (Files.isDirectory(file)) return Optional.empty(); // an agent that starts says that it is in the way
+        try {
+            LocalApiAddress address = StreamFormat.JSON.readValue(Files.readAllBytes(file), LocalApiAddress.class);
+            if (address == null || !address.isOfProcess()) return Optional.empty();
+            // After a restart of the machine, another program soon has the number of an agent that was killed.
+            boolean isLeft = !OWN.contains(address.token) && HomeLock.deleteIfLeft(file);
+            return isLeft ? Optional.empty() : Optional.of(address);
+        } catch (NoSuchFileException | JacksonException e) {
+            return Optional.empty(); // none, or one that a dying agent did not get to write: nobody answers there
+        }
+    }
+
+    /** The scheme, host and port of the server. */
+    public String origin() {
+        return "http://127.0.0.1:" + port;
+    }
+
+    private boolean isOfProcess() {
+        boolean isWhole = token != null && port > 0 && port <= 65_535 && pid > 0;
+        return isWhole && ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
+    }
+
+    void write(Path file) throws IOException {
+        OWN.add(token);
+        PrivateFiles.write(file, StreamFormat.JSON.writeValueAsString(this) + "\n");
+    }
+}

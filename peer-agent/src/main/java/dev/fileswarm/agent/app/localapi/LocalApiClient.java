@@ -1,0 +1,159 @@
+package dev.fileswarm.agent.app.localapi;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.net.Inet4Address;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The client side of the local API: implements a service interface by calling the agent that runs in another process.
+ *
+ * <p>It speaks HTTP/1.0 on a plain socket, because loading an HTTP library takes a command longer than its call.
+ */
+@NullMarked
+public final class LocalApiClient {
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    private static final int MAX_HEAD_CHARS = 8_192;
+
+    private final LocalApiAddress address;
+    private final Duration readTimeout;
+
+    /** A client whose calls may take any time. */
+    public LocalApiClient(LocalApiAddress address) {
+        this(address, Duration.ZERO);
+    }
+
+    /** A client whose calls fail with a {@link SocketTimeoutException} if the agent is silent for the timeout. */
+    public LocalApiClient(LocalApiAddress address, Duration readTimeout) {
+        this.address = address;
+        this.readTimeout = readTimeout;
+    }
+
+    /** The whole API as the interface that an agent in this process has too. */
+    public AgentService agent() {
+        return service(AgentService.class);
+    }
+
+    /** Returns the client of an interface that the agent serves. Its default methods run in this process. */
+    public <S> S service(Class<S> type) {
+        return Call.proxy(type, (proxy, method, arguments) -> {
+            if (method.isDefault()) return InvocationHandler.invokeDefault(proxy, method, arguments);
+            Call call = new Call(method);
+            if (call.returnsService()) return service(method.getReturnType());
+            try {
+                return exchange(call, arguments);
+            } catch (IOException e) {
+                boolean isInterruptible = List.of(method.getExceptionTypes()).contains(InterruptedException.class);
+                if (isInterruptible && Thread.interrupted()) throw new InterruptedException().initCause(e);
+                throw e;
+            }
+        });
+    }
+
+    private Call.Request request(Call call, Object[] arguments) throws AgentException {
+        if (address.revision() != LocalApiAddress.REVISION && !call.isStable()) {
+            Optional<Call.Request> lookup =
+                    address.revision() == 0 ? EarlierLookup.of(call, arguments) : Optional.empty();
+            return lookup.orElseThrow(() -> StreamFormat.otherVersion(
+                    address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release"));
+        }
+        List<Object> values = new ArrayList<>();
+        List<Integer> positions = call.valuePositions();
+        for (int position : positions) {
+            // A tree keeps the name of a subtype, which an element of a list loses.
+            values.add(
+                    positions.size() == 1 ? arguments[position] : StreamFormat.JSON.valueToTree(arguments[position]));
+        }
+        byte[] body = values.isEmpty()
+                ? new byte[0]
+                : StreamFormat.JSON.writeValueAsBytes(values.size() == 1 ? values.getFirst() : values);
+        return new Call.Request(call.route(), body, event -> deliver(event, call, arguments));
+    }
+
+    private @Nullable Object exchange(Call call, Object[] arguments)
+            throws AgentException, IOException, InterruptedException {
+        Call.Request request = request(call, arguments);
+        int data = List.of(call.method().getParameterTypes()).indexOf(OutputStream.class);
+
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(
+                    new InetSocketAddress(Inet4Address.ofLiteral("127.0.0.1"), address.port()), CONNECT_TIMEOUT_MILLIS);
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout(Math.toIntExact(readTimeout.toMillis()));
+            DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+            String status = send(request.route(), request.body(), socket.getOutputStream(), in);
+            return switch (status) {
+                case "200" ->
+                    StreamFormat.read(
+                            in,
+                            call.method().getGenericReturnType(),
+                            request.events(),
+                            data < 0 ? null : (OutputStream) arguments[data]);
+                case "400", "404", "405" -> throw StreamFormat.otherVersion("it does not know " + call.name());
+                default -> throw new IOException("the running agent refused: status " + status);
+            };
+        }
+    }
+
+    /** Sends a request, reads the head of the response, and returns its status code. */
+    private String send(Call.Route route, byte[] body, OutputStream out, InputStream in) throws IOException {
+        String request = route.verb() + " " + Routes.PREFIX + route.name() + " HTTP/1.0\r\nHost: 127.0.0.1\r\n"
+                + "Authorization: Bearer " + address.token() + "\r\nContent-Length: " + body.length + "\r\n\r\n";
+        try {
+            out.write(request.getBytes(StandardCharsets.UTF_8));
+            out.write(body);
+            StringBuilder head = new StringBuilder();
+            while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
+                int next = in.read();
+                if (next < 0 || head.length() > MAX_HEAD_CHARS) throw new EOFException();
+                head.append((char) next);
+            }
+            String[] words = head.toString().split(" ", 3);
+            return words.length < 3 ? "unknown" : words[1];
+        } catch (SocketTimeoutException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new AgentEndedException("the agent exited before it answered; see its log", e);
+        }
+    }
+
+    /** Calls the listener's method that an event names. */
+    private static void deliver(byte[] json, Call call, Object[] arguments)
+            throws AgentException, IOException, InterruptedException {
+        JsonNode event = StreamFormat.JSON.readTree(json);
+        Class<?>[] types = call.method().getParameterTypes();
+        for (int position = 0; position < types.length; position++) {
+            if (!Call.isListener(types[position])) continue;
+            for (Method method : types[position].getMethods()) {
+                if (!method.getName().equals(event.path(0).asString())) continue;
+                Type[] parameters = method.getGenericParameterTypes();
+                Object[] values = new Object[parameters.length];
+                for (int i = 0; i < values.length; i++) {
+                    values[i] = StreamFormat.JSON.treeToValue(
+                            event.required(i + 1), StreamFormat.JSON.constructType(parameters[i]));
+                }
+                Call.invoke(arguments[position], method, values);
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.fileswarm.agent.app.page;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.tree.TreeDiff;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.ArtifactTag;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FileRow;
+import dev.fileswarm.agent.service.LinkRequest;
+import dev.fileswarm.agent.service.UserInput;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The routes of the Browse view: offered files, artifacts, and the versions, trees and changes of an artifact. */
+@NullMarked
+record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies) {
+    /** How long to wait for a peer that has a tree's index. */
+    private static final long INDEX_TIMEOUT_SECONDS = 8;
+
+    private static final int MAX_SEARCH_RESULTS = 1_000;
+    private static final Duration LINK_LIFETIME = Duration.ofHours(1);
+
+    /** An offer, without the owner's address. */
+    record OfferedFile(String name, String owner, String content, long size) {
+        static List<OfferedFile> of(List<FileRow> rows) {
+            return rows.stream()
+                    .map(row -> new OfferedFile(row.name(), row.owner(), row.content(), row.size()))
+                    .toList();
+        }
+    }
+
+    /** The agent's table of files. If it is truncated, only a search reaches the other files. */
+    record FileList(List<OfferedFile> files, boolean isTruncated) {}
+
+    record Contents(List<String> ids) {
+        Contents {
+            ids = List.copyOf(ids);
+        }
+    }
+
+    record Artifact(List<ArtifactVersion> versions, List<ArtifactTag> tags) {}
+
+    record Readers(boolean isPrivate, List<String> names) {}
+
+    /** A folder of a version; the empty path is its root. */
+    record TreeQuery(String reference, String folder) {
+        TreeQuery {
+            Objects.requireNonNull(reference);
+            Objects.requireNonNull(folder);
+        }
+    }
+
+    record ChangesQuery(String from, String to) {
+        ChangesQuery {
+            Objects.requireNonNull(from);
+            Objects.requireNonNull(to);
+        }
+    }
+
+    /** What a link is for: an artifact's reference, or else the content id and name of a file. */
+    record LinkTarget(
+            @Nullable String artifact,
+            @Nullable String content,
+            @Nullable String name) {
+        LinkTarget {
+            if ((artifact == null) == (content == null))
+                throw new IllegalArgumentException("name an artifact or a file");
+        }
+
+        LinkRequest toRequest() {
+            return new LinkRequest(artifact, content, name, LINK_LIFETIME.toSeconds());
+        }
+    }
+
+    void addTo(PageApi api) {
+        api.query(
+                "files",
+                () -> new FileList(OfferedFile.of(agent.people().table().rows()), monitor.isTableTruncated()));
+        api.call("search", String.class, words -> OfferedFile.of(agent.lookups().search(words, MAX_SEARCH_RESULTS)));
+        api.call("copies", Contents.class, contents -> copies.of(parse(contents.ids())));
+        api.call("gateway/links", LinkTarget.class, target -> agent.gateway().link(target.toRequest()));
+        api.query("artifacts", monitor::artifacts);
+        api.call("artifact", String.class, this::artifact);
+        api.call("readers", String.class, this::readers);
+        api.stream("tree", TreeQuery.class, (query, _, _) -> tree(query));
+        api.stream("changes", ChangesQuery.class, (query, _, _) -> changes(query));
+    }
+
+    private static List<ContentId> parse(List<String> ids) throws AgentException {
+        return UserInput.parse(() -> ids.stream().map(ContentId::parse).toList(), ErrorCode.BAD_CONTENT_ID, "");
+    }
+
+    private Readers readers(String artifact) throws AgentException, IOException {
+        return agent.readers()
+                .findNames(artifact)
+                .map(names -> new Readers(true, names))
+                .orElseGet(() -> new Readers(false, List.of()));
+    }
+
+    private Artifact artifact(String name) throws AgentException, IOException, InterruptedException {
+        return new Artifact(
+                agent.trees().versions(name, Integer.MAX_VALUE), agent.trees().tags(name));
+    }
+
+    private List<TreeListing.Child> tree(TreeQuery query) throws AgentException, IOException, InterruptedException {
+        try (TreeIndex index = openIndex(query.reference())) {
+            return TreeListing.children(index.entries(), query.folder());
+        }
+    }
+
+    private List<TreeListing.Change> changes(ChangesQuery query)
+            throws AgentException, IOException, InterruptedException {
+        try (TreeIndex before = openIndex(query.from());
+                TreeIndex after = openIndex(query.to())) {
+            return TreeListing.changes(TreeDiff.between(before, after));
+        }
+    }
+
+    private TreeIndex openIndex(String reference) throws AgentException, IOException, InterruptedException {
+        ArtifactVersion version = agent.trees().resolve(reference).version();
+        FetchOptions options = FetchOptions.givingUpAfter(INDEX_TIMEOUT_SECONDS);
+        return TreeIndex.open(Path.of(agent.trees().index(version, options, _ -> {})));
+    }
+}

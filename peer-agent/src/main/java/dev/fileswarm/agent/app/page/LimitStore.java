@@ -1,0 +1,14 @@
+package dev.fileswarm.agent.app.page;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Limits;
+import java.io.IOException;
+import org.jspecify.annotations.NullMarked;
+
+/** Saves bandwidth limits where the next agent reads them. */
+@NullMarked
+@FunctionalInterface
+public interface LimitStore {
+    /** Saves the limits that are not null, and leaves the others as they are. */
+    void save(Limits limits) throws AgentException, IOException;
+}

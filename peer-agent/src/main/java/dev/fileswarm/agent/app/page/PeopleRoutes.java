@@ -1,0 +1,67 @@
+package dev.fileswarm.agent.app.page;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.Blocked;
+import dev.fileswarm.agent.service.ChatMessage;
+import dev.fileswarm.agent.service.Notice;
+import dev.fileswarm.agent.service.NoticeLines;
+import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.PrivateTalk;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/** The routes of the People view: conversations, private links, blocks, and the agent's other notices. */
+@NullMarked
+record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
+    record Overview(
+            List<String> online, List<PrivateTalk> privateLinks, List<Blocked> blocks, List<ChatMessage> messages) {}
+
+    /** An unread notice that is no message, with its text for people. */
+    record Activity(long number, Instant at, String text, Notice notice) {}
+
+    /** A text for one peer. A private text never falls back to the tracker. */
+    record Outgoing(String to, String text, boolean isPrivate) {
+        Outgoing {
+            Objects.requireNonNull(to);
+            Objects.requireNonNull(text);
+        }
+    }
+
+    record ReadNotices(List<Long> numbers) {
+        ReadNotices {
+            numbers = List.copyOf(numbers);
+        }
+    }
+
+    void addTo(PageApi api) {
+        api.query(
+                "people",
+                () -> new Overview(monitor.onlinePeers(), people.privateTalks(), people.blocks(), monitor.messages()));
+        api.query("activity", this::activity);
+        api.action("messages", Outgoing.class, this::send);
+        api.call("broadcasts", String.class, people::broadcast);
+        api.action("read", ReadNotices.class, read -> people.markRead(read.numbers()));
+        api.action("conversations/delete", String.class, monitor::deleteConversation);
+        api.call("blocks", String.class, people::block);
+        api.action("unblocks", String.class, people::unblock);
+        api.action("private/start", String.class, people::startPrivate);
+        api.action("private/stop", String.class, people::stopPrivate);
+    }
+
+    private List<Activity> activity() throws AgentException, IOException {
+        return people.unread().stream()
+                .filter(entry -> !entry.notice().isTalk())
+                .map(entry -> new Activity(
+                        entry.number(), entry.at(), NoticeLines.onTerminal(entry.notice()), entry.notice()))
+                .toList();
+    }
+
+    private void send(Outgoing message) throws AgentException, IOException, InterruptedException {
+        if (message.isPrivate()) people.sayPrivate(message.to(), message.text());
+        else people.message(message.to(), message.text());
+    }
+}

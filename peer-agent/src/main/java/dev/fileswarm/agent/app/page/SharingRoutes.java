@@ -1,0 +1,122 @@
+package dev.fileswarm.agent.app.page;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.OfferReport;
+import dev.fileswarm.agent.service.OfferRequest;
+import dev.fileswarm.agent.service.PushReport;
+import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.ServedTree;
+import dev.fileswarm.agent.service.Share;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The routes of the Sharing view: what this machine serves, and adding to or removing from it. */
+@NullMarked
+record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
+    /**
+     * A file or a tree that this machine serves.
+     *
+     * @param origin offered, pushed, snapshot or downloaded
+     * @param name a file's name, or a reference such as {@code anna/model:v7}
+     */
+    record Served(
+            String origin, boolean isTree, boolean isComplete, String name, String content, long size, String path) {
+        static Served of(String origin, Share file) {
+            return new Served(
+                    origin,
+                    /* isTree= */ false,
+                    /* isComplete= */ true,
+                    file.name(),
+                    file.content(),
+                    file.size(),
+                    file.path());
+        }
+
+        static Served of(ServedTree tree) {
+            long size = ContentId.parse(tree.body()).sizeBytes();
+            return new Served(
+                    tree.origin(),
+                    /* isTree= */ true,
+                    tree.isComplete(),
+                    tree.reference(),
+                    tree.body(),
+                    size,
+                    tree.path());
+        }
+    }
+
+    /** Absolute paths; to withdraw a snapshot, its reference. */
+    record Selection(List<String> paths) {
+        Selection {
+            paths = List.copyOf(paths);
+        }
+    }
+
+    /** A folder or file to publish as {@code NAME[:TAG]}. Without readers, the artifact keeps those that it has. */
+    record Push(
+            String path,
+            String name,
+            String message,
+            @Nullable List<String> readers) {
+        Push {
+            Objects.requireNonNull(path);
+            Objects.requireNonNull(name);
+            Objects.requireNonNull(message);
+        }
+    }
+
+    void addTo(PageApi api) {
+        api.query("served", this::served);
+        api.stream("offers", Selection.class, (selection, events, _) -> offer(selection.paths(), events::accept));
+        api.stream("pushes", Push.class, (push, events, _) -> push(push, events::accept));
+        api.call(
+                "withdrawals",
+                Selection.class,
+                selection -> agent.withdraw(selection.paths()).size());
+    }
+
+    private List<Served> served() throws AgentException, IOException {
+        List<Served> served = new ArrayList<>();
+        for (Share file : agent.shares()) served.add(Served.of("offered", file));
+        for (Share file : agent.downloads().seededFiles()) served.add(Served.of("downloaded", file));
+        for (ServedTree tree : monitor.servedTrees()) served.add(Served.of(tree));
+        return served;
+    }
+
+    private OfferReport offer(List<String> paths, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        for (String path : paths) guard.requireReadable(FolderListing.absolute(path));
+        return agent.offer(new OfferRequest(paths, null, null, /* sha1= */ false, /* watch= */ false), listener);
+    }
+
+    private PushReport push(Push push, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        Path path = FolderListing.absolute(push.path());
+        guard.requireReadable(path);
+        PushRequest request = new PushRequest(
+                path.toString(),
+                push.name(),
+                push.message(),
+                List.of(),
+                LinkPolicy.INSIDE_ONLY,
+                /* snapshot= */ false,
+                /* rehash= */ false);
+        if (push.readers() != null
+                && agent.readers().replace(push.name(), push.readers()).hadPublicVersions()) {
+            listener.on(new AgentEvent.Note(
+                    "The artifact is private now. Its earlier versions, and files unchanged since, were public."));
+        }
+        return agent.trees().push(request, listener);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.fileswarm.agent.app.page;
+
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.Bound;
+import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.DownloadsService;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.PeerShare;
+import dev.fileswarm.agent.service.Transports;
+import dev.fileswarm.agent.service.TreeRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The routes that start, explain and control downloads. A download is named by the path of its target. */
+@NullMarked
+record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
+    /** An offered file, under the name that its owner chose. */
+    record WantedFile(String content, String name, String folder, boolean force) {
+        WantedFile {
+            Objects.requireNonNull(content);
+            Objects.requireNonNull(name);
+            Objects.requireNonNull(folder);
+        }
+    }
+
+    /** A version of an artifact: the files and folders at these paths, or all of it if there are none. */
+    record WantedTree(String reference, List<String> paths, String folder, boolean force) {
+        WantedTree {
+            Objects.requireNonNull(reference);
+            paths = List.copyOf(paths);
+            Objects.requireNonNull(folder);
+        }
+    }
+
+    /** Downloads to act on. An empty list, which the service takes for all, is refused. */
+    record Targets(List<String> paths, boolean delete) {
+        Targets {
+            paths = List.copyOf(paths);
+            if (paths.isEmpty()) throw new IllegalArgumentException("no download is named");
+        }
+    }
+
+    /** A peer's part in a download; without transports once it is no longer linked. */
+    record Source(
+            String peer,
+            long bytes,
+            long bytesPerSecond,
+            @Nullable Transports transports) {}
+
+    /**
+     * What the page shows of one download.
+     *
+     * @param reusedBytes the bytes that were on this machine and did not have to be fetched
+     * @param isTargetTaken whether a file of that name is in the way
+     */
+    record Details(
+            PieceMap pieces, List<Source> sources, long reusedBytes, List<Bound> bounds, boolean isTargetTaken) {}
+
+    void addTo(PageApi api) {
+        DownloadsService downloads = agent.downloads();
+        api.call("downloads", WantedFile.class, this::beginFile);
+        api.call("downloads/tree", WantedTree.class, this::beginTree);
+        api.call("downloads/details", String.class, this::details);
+        api.call("downloads/pause", Targets.class, targets -> downloads.pause(targets.paths()));
+        api.call("downloads/resume", Targets.class, targets -> downloads.resume(targets.paths()));
+        api.call("downloads/cancel", Targets.class, targets -> downloads.cancel(targets.paths(), targets.delete()));
+    }
+
+    private DownloadStatus beginFile(WantedFile wanted) throws AgentException, IOException {
+        return begin(new FetchRequest.File(
+                wanted.content(), target(wanted.name(), wanted.folder(), wanted.force()), FetchOptions.DEFAULT));
+    }
+
+    private DownloadStatus beginTree(WantedTree wanted) throws AgentException, IOException, InterruptedException {
+        ArtifactVersion version = agent.trees().resolve(wanted.reference()).version();
+        List<String> include = wanted.paths().stream().map(TreeListing::pattern).toList();
+        return begin(new FetchRequest.Tree(
+                version.body(),
+                TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false),
+                target(version.name(), wanted.folder(), wanted.force()),
+                FetchOptions.DEFAULT));
+    }
+
+    private FetchTarget target(String name, String folder, boolean force) throws AgentException, IOException {
+        return FetchTarget.ofForeignName(guard.folder(folder), name, force);
+    }
+
+    private DownloadStatus begin(FetchRequest request) throws AgentException, IOException {
+        guard.requireWritable(request.target());
+        return agent.downloads().begin(request);
+    }
+
+    private Details details(String path) throws AgentException, IOException, InterruptedException {
+        List<Bound> bounds = agent.downloads().why(List.of(path)).getFirst().bounds();
+        DownloadStatus download = agent.downloads().list().stream()
+                .filter(status ->
+                        path.equals(Path.of(status.folder(), status.name()).toString()))
+                .findFirst()
+                .orElseThrow(() -> new AgentException(ErrorCode.DOWNLOAD_NOT_FOUND, "no download to " + path, ""));
+        ContentId content = ContentId.parse(download.content());
+        FetchReport report = download.report();
+        boolean isFile = !monitor.treeDownloads().containsKey(path);
+        boolean isWhole = isFile && download.state().equals(DownloadStatus.FINISHED);
+        List<Source> sources = (report == null ? download.peers() : report.peers())
+                .stream().map(peer -> source(peer, content)).toList();
+        return new Details(
+                PieceMap.of(isWhole ? ChunkSet.all(content.layout().chunkCount()) : monitor.heldChunks(content)),
+                sources,
+                reusedBytes(download),
+                bounds,
+                isFile && download.state().equals(DownloadStatus.FAILED) && Files.isRegularFile(Path.of(path)));
+    }
+
+    private Source source(PeerShare share, ContentId content) {
+        return new Source(
+                share.peer(),
+                share.bytes(),
+                share.bytesPerSecond(),
+                monitor.transports(share.peer(), content).orElse(null));
+    }
+
+    /** Until the report exists, this is what no peer has sent, which includes the data of an earlier run. */
+    private static long reusedBytes(DownloadStatus download) {
+        if (download.report() != null) return download.report().reusedBytes();
+        if (download.peers().isEmpty()) return 0;
+        long fetched = download.peers().stream().mapToLong(PeerShare::bytes).sum();
+        return Math.max(0, download.bytes() - fetched);
+    }
+}

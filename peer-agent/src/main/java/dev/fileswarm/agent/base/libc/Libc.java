@@ -1,0 +1,21 @@
+package dev.fileswarm.agent.base.libc;
+
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.invoke.MethodHandle;
+
+/** The first link in a process is slow, so callers keep their handles in a nested class that loads on first use. */
+public final class Libc {
+    public static final boolean IS_LINUX = "Linux".equals(System.getProperty("os.name"));
+
+    private Libc() {}
+
+    /** Links a function that is not variadic. */
+    @SuppressWarnings("restricted") // the launcher and the jar's manifest enable native access
+    public static MethodHandle link(String name, MemoryLayout result, MemoryLayout... arguments) {
+        Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));
+    }
+}

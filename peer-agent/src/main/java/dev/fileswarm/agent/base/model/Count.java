@@ -1,0 +1,32 @@
+package dev.fileswarm.agent.base.model;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Numbers as people read them: {@code 1 link}, {@code 2 links}, {@code 112.0 MB/s}. */
+public final class Count {
+    private Count() {}
+
+    /** @param one what one of them is called; several have an s more */
+    public static String of(long count, String one) {
+        return count + " " + named(count, one);
+    }
+
+    /** Without the number, where that stands elsewhere. */
+    public static String named(long count, String one) {
+        return count == 1 ? one : one + "s";
+    }
+
+    /** Names at most {@code limit} of {@code total} items, such as {@code a, b, c and 2 more}. */
+    public static String listed(Stream<String> names, long total, int limit) {
+        List<String> first = names.limit(limit).toList();
+        return String.join(", ", first) + (total > first.size() ? " and " + (total - first.size()) + " more" : "");
+    }
+
+    /** Decimal, as the speeds of networks are given. */
+    public static String rate(double bytesPerSecond) {
+        if (bytesPerSecond >= 1e6) return String.format(Locale.ROOT, "%.1f MB/s", bytesPerSecond / 1e6);
+        return String.format(Locale.ROOT, "%.0f kB/s", bytesPerSecond / 1e3);
+    }
+}

@@ -1,0 +1,106 @@
+package dev.fileswarm.agent.base.model;
+
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names one version of an artifact: {@code [OWNER/]NAME[:vN]} or {@code [OWNER/]NAME[:TAG]}.
+ *
+ * @param owner null if the reference leaves the owner out
+ */
+@NullMarked
+public record Reference(@Nullable PeerName owner, ArtifactName name, Selector selector) {
+    private static final Pattern LOOKS_LIKE_VERSION = Pattern.compile("v[0-9]+");
+
+    /** The part after the colon. */
+    public sealed interface Selector {}
+
+    /** A version by its number, which never changes. */
+    public record Version(long number) implements Selector {
+        public Version {
+            if (number < 1) throw new IllegalArgumentException("version numbers start at 1, got " + number);
+        }
+
+        @Override
+        public String toString() {
+            return "v" + number;
+        }
+    }
+
+    /** The version that a tag currently points to. */
+    public record Tag(String name) implements Selector {
+        public static final Tag LATEST = new Tag("latest");
+
+        public Tag {
+            if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
+                    || LOOKS_LIKE_VERSION.matcher(name).matches()) {
+                throw new IllegalArgumentException(
+                        "invalid tag " + quote(name) + ": a tag has 1 to 64 letters, digits,"
+                                + " \".\", \"_\" or \"-\", starts with a letter or digit, and does not look like a version (v7)");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    /**
+     * Parses a reference. Without a version or tag it means {@code latest}.
+     *
+     * @throws IllegalArgumentException naming the part that is invalid
+     */
+    public static Reference parse(String text) {
+        int slash = text.indexOf('/');
+        if (slash != text.lastIndexOf('/')) {
+            throw new IllegalArgumentException("invalid reference " + quote(text)
+                    + ": expected [OWNER/]NAME[:vN or :TAG], with at most one \"/\"");
+        }
+        PeerName owner = slash < 0 ? null : parseOwner(text.substring(0, slash));
+        String rest = text.substring(slash + 1);
+        int colon = rest.indexOf(':');
+        if (colon < 0) return new Reference(owner, new ArtifactName(rest), Tag.LATEST);
+        return new Reference(
+                owner, new ArtifactName(rest.substring(0, colon)), parseSelector(rest.substring(colon + 1)));
+    }
+
+    /** Another version or tag of the same artifact. */
+    public Reference withSelector(Selector newSelector) {
+        return new Reference(owner, name, newSelector);
+    }
+
+    /** The text that {@link #parse} reads; {@code :latest} is left out. */
+    @Override
+    public String toString() {
+        return (owner == null ? "" : owner + "/") + name + (selector.equals(Tag.LATEST) ? "" : ":" + selector);
+    }
+
+    /** Quotes rejected input for an error message, without characters that would act on a terminal. */
+    static String quote(String text) {
+        return '"' + text.replaceAll("[\\p{C}\\u2028\\u2029]", "\uFFFD") + '"';
+    }
+
+    private static PeerName parseOwner(String text) {
+        try {
+            return new PeerName(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("invalid owner " + quote(text) + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Parses a version such as {@code v7}, or a tag.
+     *
+     * @throws IllegalArgumentException if the text is neither
+     */
+    public static Selector parseSelector(String text) {
+        if (!LOOKS_LIKE_VERSION.matcher(text).matches()) return new Tag(text);
+        if (!text.matches("v[1-9][0-9]{0,14}")) {
+            throw new IllegalArgumentException("invalid version " + quote(text)
+                    + ": versions are v1, v2 and so on, with at most 15 digits and no leading zero");
+        }
+        return new Version(Long.parseLong(text.substring(1)));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.fileswarm.agent.base.model;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The order in which a tag's subscribers switch to a version. It is signed as attributes of the tag's move.
+ *
+ * @param canary the subscribers that switch first, as a count ({@code 2}), a share ({@code 10%}) or a group ({@code @gpu})
+ * @param together whether every subscriber stages the version before any switches
+ * @param batch how many subscribers may be switching at once, as a count or a share; null for all
+ * @param pause whether the rollout waits for a promotion after the canaries
+ */
+@NullMarked
+public record Strategy(
+        @Nullable String canary, boolean together, @Nullable String batch, boolean pause) {
+    private static final Pattern SIZE = Pattern.compile("[1-9][0-9]{0,5}|([1-9][0-9]?|100)%");
+    private static final Pattern GROUP = Pattern.compile("@[a-z0-9][a-z0-9._-]{0,31}");
+    private static final String CANARY = "canary";
+    private static final String CANARY_GROUP = "canary-group";
+    private static final String TOGETHER = "together";
+    private static final String BATCH = "batch";
+    private static final String PAUSE = "pause";
+    private static final List<String> KEYS = List.of(CANARY, CANARY_GROUP, TOGETHER, BATCH, PAUSE);
+
+    /** Every subscriber switches as soon as it has the version. */
+    public static final Strategy NONE = new Strategy(null, false);
+
+    /** @throws IllegalArgumentException stating the rule that the values break */
+    public Strategy {
+        if (canary != null && canary.startsWith("@")) canary = requireGroup(canary.toLowerCase(Locale.ROOT));
+        else requireSize(CANARY, canary);
+        requireSize(BATCH, batch);
+        if (pause && canary == null && batch == null)
+            throw new IllegalArgumentException("a rollout pauses after its canaries, and this one has none");
+    }
+
+    /** A strategy without batches or a pause. */
+    public Strategy(@Nullable String canary, boolean together) {
+        this(canary, together, null, false);
+    }
+
+    /** Whether a move with these attributes has a strategy, well-formed or not. Any other is released at once. */
+    public static boolean presentIn(Map<String, String> attributes) {
+        return KEYS.stream().anyMatch(attributes::containsKey);
+    }
+
+    /** Whether a move with these attributes has this strategy. */
+    public boolean isThatOf(Map<String, String> attributes) {
+        Map<String, String> own = attributes();
+        return KEYS.stream().allMatch(key -> Objects.equals(own.get(key), attributes.get(key)));
+    }
+
+    /** The group of the canaries, without its {@code @}. */
+    public Optional<String> canaryGroup() {
+        return Optional.ofNullable(canary).filter(text -> text.startsWith("@")).map(text -> text.substring(1));
+    }
+
+    /** Whether it asks for more than a batch size. */
+    public boolean hasGate() {
+        return canary != null || together || pause;
+    }
+
+    /** This strategy, with the batch size of another move if it has none of its own. */
+    public Strategy keepingBatchOf(Map<String, String> attributes) {
+        String kept = attributes.getOrDefault(BATCH, "");
+        return batch == null && SIZE.matcher(kept).matches() ? new Strategy(canary, together, kept, pause) : this;
+    }
+
+    /** The attributes of a move. Agents before 0.3.0 notice a halt only with {@code canary}, so the first batch is the default for it. */
+    public Map<String, String> attributes() {
+        Map<String, String> attributes = new HashMap<>();
+        String first = canary != null ? canary : batch;
+        if (first != null) attributes.put(CANARY, canaryGroup().isPresent() ? "1" : first);
+        canaryGroup().ifPresent(group -> attributes.put(CANARY_GROUP, group));
+        if (together) attributes.put(TOGETHER, "true");
+        if (batch != null) attributes.put(BATCH, batch);
+        if (pause) attributes.put(PAUSE, "true");
+        return Map.copyOf(attributes);
+    }
+
+    /** The attributes of a rollback. It has canaries only on request, because their failure would halt it. */
+    public Map<String, String> attributesOfRollback() {
+        Map<String, String> attributes = new HashMap<>(attributes());
+        if (canary == null && !pause) attributes.remove(CANARY);
+        return Map.copyOf(attributes);
+    }
+
+    private static void requireSize(String what, @Nullable String size) {
+        if (size == null || SIZE.matcher(size).matches()) return;
+        throw new IllegalArgumentException("invalid " + what + " size " + Reference.quote(size)
+                + ": expected a number of machines from 1 to 999999, or a percentage from 1% to 100%");
+    }
+
+    private static String requireGroup(String group) {
+        if (GROUP.matcher(group).matches()) return group;
+        throw new IllegalArgumentException("invalid group " + Reference.quote(group)
+                + ": expected @ and 1 to 32 letters, digits, '.', '_' or '-'");
+    }
+}

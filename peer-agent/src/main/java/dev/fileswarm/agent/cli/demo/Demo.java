@@ -1,0 +1,190 @@
+package dev.fileswarm.agent.cli.demo;
+
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Shows a rollout on this machine: a folder goes to three subscribers, and a small change follows. */
+@NullMarked
+public final class Demo implements AutoCloseable {
+    private static final String PUBLISHER = "anna";
+    private static final List<String> SUBSCRIBERS = List.of("ben", "carla", "dora");
+    private static final String ARTIFACT = "model";
+    private static final String REFERENCE = PUBLISHER + "/" + ARTIFACT;
+
+    private static final Pattern TRACKER_READY = Pattern.compile("tracker listening on (http\\S+)");
+    private static final Pattern PEER_READY = Pattern.compile("is online at ");
+    private static final Duration ROLLOUT_TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    private final String launcher;
+    private final Path folder;
+    private final BiConsumer<String, String> lines;
+    private final List<DemoProcess> processes = new CopyOnWriteArrayList<>();
+    private final Map<String, AgentService> agents = new HashMap<>();
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    /**
+     * Creates the demo's temporary folder.
+     *
+     * @param launcher path of the {@code fileswarm} launcher
+     * @param lines takes the padded label and the text of each line
+     */
+    public Demo(String launcher, BiConsumer<String, String> lines) throws IOException {
+        this.launcher = launcher;
+        this.lines = lines;
+        this.folder = Files.createTempDirectory("fileswarm-demo-");
+    }
+
+    /** Runs the demo, and returns whether every subscriber's copy of both versions was identical to the source. */
+    public boolean run() throws IOException, InterruptedException, AgentException, DemoFailure {
+        say("", "Anna pushes a folder to three machines, and then a small change.");
+        DemoProcess trackerProcess = start("tracker", "tracker", "--port", "0", "--management-port", "0");
+        DemoModel model = DemoModel.create(folder.resolve(ARTIFACT));
+        String tracker = trackerProcess.await(TRACKER_READY).group(1);
+        say("tracker", tracker);
+        startPeers(tracker);
+
+        for (String name : SUBSCRIBERS) {
+            agent(name)
+                    .subscriptions()
+                    .subscribe(Subscription.of(REFERENCE, into(name).toString()));
+            say(name, "$ fileswarm subscribe " + REFERENCE + " --into srv");
+        }
+        boolean isIdentical = rollOut(model);
+        say(PUBLISHER, model.change());
+        isIdentical &= rollOut(model);
+
+        say(
+                "verified",
+                isIdentical ? "every copy is byte-identical to Anna's folder" : "a copy DIFFERS from Anna's folder");
+        say("web page", tracker);
+        say("Swagger UI", tracker + "/swagger-ui.html");
+        return isIdentical;
+    }
+
+    private DemoProcess start(String name, String... arguments) throws IOException {
+        DemoProcess process = DemoProcess.start(name, launcher, home(name), arguments);
+        processes.add(process);
+        return process;
+    }
+
+    private void startPeers(String tracker) throws IOException, InterruptedException, DemoFailure {
+        Map<String, DemoProcess> peers = new LinkedHashMap<>();
+        for (String name :
+                Stream.concat(Stream.of(PUBLISHER), SUBSCRIBERS.stream()).toList()) {
+            peers.put(name, start(name, "peer", name, "--tracker", tracker));
+        }
+        for (Map.Entry<String, DemoProcess> peer : peers.entrySet()) {
+            peer.getValue().await(PEER_READY);
+            LocalApiAddress address = LocalApiAddress.read(home(peer.getKey()).resolve(LocalApiAddress.FILE_NAME))
+                    .orElseThrow(() -> new DemoFailure("a peer is online but has no local API"));
+            agents.put(peer.getKey(), new LocalApiClient(address).agent());
+        }
+    }
+
+    /** Pushes the folder, waits for all subscribers, and returns whether their copies are identical to it. */
+    private boolean rollOut(DemoModel model) throws IOException, InterruptedException, AgentException, DemoFailure {
+        say(PUBLISHER, "$ fileswarm push " + ARTIFACT + " --wait");
+        AgentService publisher = agent(PUBLISHER);
+        long uploadedBefore = publisher.status().uploadedBytes();
+        long startNanos = System.nanoTime();
+        PushRequest request =
+                new PushRequest(model.path().toString(), ARTIFACT, "", List.of(), LinkPolicy.INSIDE_ONLY, false, false);
+        ArtifactVersion version = publisher.trees().push(request, _ -> {}).version();
+        for (String name : SUBSCRIBERS) awaitLive(name, version, startNanos);
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+
+        long sent = publisher.status().uploadedBytes() - uploadedBefore;
+        long copies = version.size() * SUBSCRIBERS.size();
+        say(
+                "v" + version.number(),
+                String.format(
+                        Locale.ROOT,
+                        "is live on %d machines after %.1f s (%s, %s)",
+                        SUBSCRIBERS.size(),
+                        seconds,
+                        Count.of(version.files(), "file"),
+                        PlainFiles.size(version.size())));
+        say(
+                "",
+                String.format(
+                        Locale.ROOT,
+                        "%s sent %s instead of %s, which saves %.1f %%",
+                        PUBLISHER,
+                        PlainFiles.size(sent),
+                        PlainFiles.size(copies),
+                        Math.floor(1000.0 * (copies - sent) / copies) / 10));
+
+        boolean isIdentical = true;
+        for (String name : SUBSCRIBERS)
+            isIdentical &= model.isIdenticalTo(into(name).resolve("current"));
+        return isIdentical;
+    }
+
+    private void awaitLive(String name, ArtifactVersion version, long startNanos)
+            throws IOException, InterruptedException, AgentException, DemoFailure {
+        while (true) {
+            SubscriptionStatus status = agent(name).subscriptions().list().getFirst();
+            SubscriberProgress progress = status.progress();
+            if (progress.state() == State.LIVE && Objects.equals(status.liveVersion(), version.number())) return;
+            if (progress.state() == State.FAILED || System.nanoTime() - startNanos > ROLLOUT_TIMEOUT.toNanos()) {
+                throw new DemoFailure(
+                        name + " is " + progress.state() + (progress.reason() == null ? "" : ": " + progress.reason()));
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    private AgentService agent(String name) {
+        return Objects.requireNonNull(agents.get(name));
+    }
+
+    private Path home(String name) {
+        return folder.resolve(name);
+    }
+
+    private Path into(String name) {
+        return home(name).resolve("srv");
+    }
+
+    private void say(String what, String text) {
+        lines.accept(String.format("  %-11s ", what), text);
+    }
+
+    /** Ends every process and removes every file of the demo. */
+    @Override
+    public void close() throws IOException {
+        if (!closed.compareAndSet(false, true)) return;
+        processes.reversed().forEach(DemoProcess::end);
+        processes.reversed().forEach(DemoProcess::close);
+        Folders.deleteRecursively(folder);
+    }
+}

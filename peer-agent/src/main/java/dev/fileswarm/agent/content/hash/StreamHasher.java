@@ -1,0 +1,55 @@
+package dev.fileswarm.agent.content.hash;
+
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Digest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/** Computes standard-layout content ids from bytes that arrive in order. Reusable; not thread-safe. */
+@NullMarked
+public final class StreamHasher {
+    private static final int READ_BYTES = 4 * ChunkLayout.BLOCK_BYTES;
+
+    private final Sha256 block = new Sha256();
+    private final MerkleBuilder tree = new MerkleBuilder();
+    private final byte[] leaf = new byte[Digest.BYTES];
+    private final byte[] buffer = new byte[READ_BYTES];
+    private long sizeBytes;
+
+    public void update(byte[] bytes, int offset, int length) {
+        for (int done = 0; done < length; ) {
+            int room = ChunkLayout.BLOCK_BYTES - (int) (sizeBytes % ChunkLayout.BLOCK_BYTES);
+            int count = Math.min(room, length - done);
+            block.update(bytes, offset + done, count);
+            done += count;
+            sizeBytes += count;
+            if (count == room) endBlock();
+        }
+    }
+
+    /** Returns the id of the bytes since the last call, and starts over. */
+    public ContentId finish() {
+        if (sizeBytes % ChunkLayout.BLOCK_BYTES != 0) endBlock();
+        ContentId content = new ContentId(tree.finish(), ChunkLayout.standard(sizeBytes));
+        sizeBytes = 0;
+        return content;
+    }
+
+    /** Hashes a whole file on the calling thread. After a failure the hasher must be discarded. */
+    public ContentId hash(Path file, LinkOption... options) throws IOException {
+        try (InputStream in = Files.newInputStream(file, options)) {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) update(buffer, 0, count);
+        }
+        return finish();
+    }
+
+    private void endBlock() {
+        block.finish(leaf, 0);
+        tree.add(leaf);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.fileswarm.agent.content.store;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import dev.fileswarm.agent.base.libc.Libc;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Sets the nine access bits on Linux as {@code setfacl} does, which leaves a folder's inherited setgid bit alone. A
+ * {@code chmod} must either clear that bit or name it, and systemd's {@code RestrictSUIDSGID} denies naming it.
+ */
+@NullMarked
+final class AccessAcl {
+    private static final MethodHandle GET = Libc.link("lgetxattr", JAVA_LONG, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG);
+    private static final MethodHandle SET =
+            Libc.link("lsetxattr", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT);
+
+    // From linux/posix_acl.h and linux/posix_acl_xattr.h.
+    private static final int VERSION = 2;
+    private static final short[] USER_GROUP_OTHER = {0x01, 0x04, 0x20};
+    private static final int UNDEFINED_ID = -1;
+    private static final int BYTES = 4 + 3 * 8;
+
+    private AccessAcl() {}
+
+    /** Returns false if the file system has no ACLs, or if the path has one with further entries, which must stay. */
+    static boolean set(Path path, int mode) {
+        ByteBuffer acl =
+                ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(VERSION);
+        for (int i = 0; i < USER_GROUP_OTHER.length; i++) {
+            acl.putShort(USER_GROUP_OTHER[i])
+                    .putShort((short) ((mode >> (6 - 3 * i)) & 7))
+                    .putInt(UNDEFINED_ID);
+        }
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment file = arena.allocateFrom(path.toString());
+            MemorySegment name = arena.allocateFrom("system.posix_acl_access");
+            return (long) GET.invokeExact(file, name, MemorySegment.NULL, 0L) <= BYTES
+                    && (int) SET.invokeExact(file, name, arena.allocateFrom(JAVA_BYTE, acl.array()), (long) BYTES, 0)
+                            == 0;
+        } catch (Throwable e) {
+            throw new IllegalStateException("setxattr(2) could not be called", e);
+        }
+    }
+}

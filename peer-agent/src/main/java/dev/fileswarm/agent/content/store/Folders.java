@@ -1,0 +1,32 @@
+package dev.fileswarm.agent.content.store;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Operations on whole folders. */
+@NullMarked
+public final class Folders {
+    private Folders() {}
+
+    /** Whether a folder holds nothing but unfinished downloads and the {@code lost+found} of a new volume. */
+    public static boolean isVacant(Path folder) throws IOException {
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.allMatch(child -> child.endsWith("lost+found") || LeftFile.isUnfinished(child));
+        }
+    }
+
+    /** Deletes a file, a link or a folder with everything in it. Never follows a link; a missing path is no error. */
+    public static void deleteRecursively(Path path) throws IOException {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
+                for (Path child : children) deleteRecursively(child);
+            }
+        }
+        Files.deleteIfExists(path);
+    }
+}

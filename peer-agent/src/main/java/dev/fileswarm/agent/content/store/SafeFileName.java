@@ -1,0 +1,90 @@
+package dev.fileswarm.agent.content.store;
+
+import dev.fileswarm.agent.base.text.Printable;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Which file names are used here. */
+public final class SafeFileName {
+    /** Bytes in UTF-8; what common file systems allow. */
+    public static final int MAX_BYTES = 255;
+
+    /** Marks that turn the direction of text, so that "gpj.exe" can read as "exe.jpg" (Unicode TR 36). */
+    private static final Pattern TURNING = Pattern.compile("[\\u202A-\\u202E\\u2066-\\u2069]");
+
+    /** What ends a line in some program or other. */
+    private static final Pattern LINE_ENDS = Pattern.compile("[\\u2028\\u2029]");
+
+    /** A character that a person would see by itself: no space, joiner or mark, nor one of the letters that fill a place. */
+    private static final Pattern SEEN = Pattern.compile("[^\\p{Z}\\p{C}\\p{M}\\s\\u115F\\u1160\\u2800\\u3164\\uFFA0]");
+
+    private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
+    private static final Set<String> WINDOWS_DEVICES = Set.of("CON", "PRN", "AUX", "NUL");
+
+    private SafeFileName() {}
+
+    /** A name that this peer's user chose: one path element. @return the name */
+    public static String chosen(String name) throws StoreException {
+        if (name.isEmpty()) throw refused(name, "it is empty");
+        if (name.equals(".") || name.equals("..")) throw refused(name, "it names a folder");
+        if (name.indexOf('/') >= 0) throw refused(name, "it contains \"/\"");
+        if (name.chars().anyMatch(Character::isISOControl)) throw refused(name, "it contains control characters");
+        if (utf8Length(name) > MAX_BYTES) throw refused(name, "it is longer than " + MAX_BYTES + " bytes");
+        if (WINDOWS) requireWindowsName(name);
+        return name;
+    }
+
+    /**
+     * A name that others are to see: something is seen of it, and it is what is seen. The tracker holds to the same:
+     * docs/internals/file-name-vectors.txt. @return the name
+     */
+    public static String offered(String name) throws StoreException {
+        chosen(name);
+        if (LINE_ENDS.matcher(name).find()) throw refused(name, "it contains control characters");
+        if (TURNING.matcher(name).find()) throw refused(name, "it contains bidirectional control characters");
+        if (!SEEN.matcher(name).find()) throw refused(name, "it has no visible characters");
+        return name;
+    }
+
+    /** A name that somebody else chose: also not hidden. @return the name */
+    public static String foreign(String name) throws StoreException {
+        offered(name);
+        if (name.startsWith(".")) throw refused(name, "it is a hidden file, which may be a configuration file");
+        return name;
+    }
+
+    static int utf8Length(String name) throws StoreException {
+        try {
+            return StandardCharsets.UTF_8
+                    .newEncoder()
+                    .encode(CharBuffer.wrap(name))
+                    .remaining();
+        } catch (CharacterCodingException e) {
+            throw refused(name, "it is not valid Unicode");
+        }
+    }
+
+    static void requireWindowsName(String name) throws StoreException {
+        if (name.chars().anyMatch(c -> "\\:*?\"<>|".indexOf(c) >= 0)) {
+            throw refused(name, "it contains a character that Windows does not allow");
+        }
+        String stem = name.contains(".") ? name.substring(0, name.indexOf('.')) : name;
+        String upper = stem.strip().toUpperCase(java.util.Locale.ROOT);
+        if (WINDOWS_DEVICES.contains(upper) || upper.matches("(COM|LPT)[0-9\u00B9\u00B2\u00B3]")) {
+            throw refused(name, "it names a device on Windows");
+        }
+        if (name.endsWith(".") || name.endsWith(" ")) throw refused(name, "Windows drops its last character");
+    }
+
+    private static StoreException refused(String name, String why) {
+
+        return new StoreException(
+                StoreException.Kind.NAME_REFUSED,
+                null,
+                "invalid file name \"" + Printable.excerpt(name) + "\": " + why,
+                "choose another name");
+    }
+}

@@ -1,0 +1,44 @@
+package dev.fileswarm.agent.content.store;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.hash.FileStamp;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * A shared file as the catalogue knows it.
+ *
+ * @param path absolute; there is one entry a path
+ * @param name the file name it is offered under
+ * @param stamp the file's when it was hashed
+ * @param sha1 40 hex digits, where the owner states it
+ * @param isOffered whether it is listed under its name; what was only fetched is held and served, but not offered
+ * @param awaySinceMillis when it was found missing, since 1970; 0 while it is there. One that is away is not served
+ */
+public record SharedEntry(
+        Path path,
+        String name,
+        ContentId content,
+        FileStamp stamp,
+        Optional<String> sha1,
+        boolean isOffered,
+        long awaySinceMillis) {
+    public SharedEntry(
+            Path path, String name, ContentId content, FileStamp stamp, Optional<String> sha1, boolean isOffered) {
+        this(path, name, content, stamp, sha1, isOffered, 0);
+    }
+
+    public boolean isAway() {
+        return awaySinceMillis != 0;
+    }
+
+    /** The same file, found missing then. */
+    public SharedEntry awaySince(long millis) {
+        return new SharedEntry(path, name, content, stamp, sha1, isOffered, millis);
+    }
+
+    /** The same file, there again. */
+    public SharedEntry back() {
+        return awaySince(0);
+    }
+}

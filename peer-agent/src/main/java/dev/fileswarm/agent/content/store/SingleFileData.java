@@ -1,0 +1,46 @@
+package dev.fileswarm.agent.content.store;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/** The bytes of an unfinished download in one file of the final size. */
+@NullMarked
+record SingleFileData(Path path, SteadyFile file) implements PartData {
+    @Override
+    public void read(ByteBuffer into, long offset) throws IOException {
+        file.read(into, offset);
+    }
+
+    @Override
+    public void write(ByteBuffer data, long offset) throws IOException {
+        file.write(data, offset);
+    }
+
+    @Override
+    public String mark() throws IOException {
+        return PartMark.of(path);
+    }
+
+    @Override
+    public void force() throws IOException {
+        file.force(false);
+    }
+
+    @Override
+    public boolean isInPlace() {
+        return file.isInPlace();
+    }
+
+    @Override
+    public void finish(Path target, boolean replace) throws IOException {
+        file.force(true);
+        file.rename(target, replace ? Permissions::replaceKeeping : Placement::withoutReplacing);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fileswarm.agent.content.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The permission bits that a command's new files must not have. An agent has a umask of its own, so a command sends this
+ * with its request. The owner always keeps access, since a download has to reopen its files.
+ */
+@NullMarked
+public record Umask(int bits) {
+    /** Leaves permissions to the umask of this process. */
+    public static final Umask NONE = new Umask(0);
+
+    private static final int GROUP_AND_OTHERS = 0077;
+    private static final int PLAIN = 0666;
+    private static final int ALL = 0777;
+
+    public Umask {
+        bits &= GROUP_AND_OTHERS;
+    }
+
+    /**
+     * Measures the mask that applies when this process creates a file in the folder. That is its umask, unless the folder
+     * has a default ACL. Returns empty if no file can be created there.
+     */
+    public static Optional<Umask> effectiveIn(Path folder) {
+        try {
+            Path probe = Files.createFile(PartNames.probeIn(folder, "umask"), Permissions.attribute(ALL));
+            try {
+                return Optional.of(new Umask(~Permissions.modeOf(probe)));
+            } finally {
+                Files.delete(probe);
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Gives a file the permissions that it would have if the command had created it. */
+    public void applyToFile(Path file, boolean isExecutable) throws IOException {
+        Permissions.set(file, fileMode(isExecutable));
+    }
+
+    /** Whether a file of this mode has those permissions already. */
+    public boolean isAppliedTo(int mode, boolean isExecutable) {
+        return (mode & ALL) == fileMode(isExecutable);
+    }
+
+    private int fileMode(boolean isExecutable) {
+        return (isExecutable ? ALL : PLAIN) & ~bits;
+    }
+
+    /** Gives a folder the permissions that it would have if the command had created it. */
+    public void applyToFolder(Path folder) throws IOException {
+        Permissions.set(folder, ALL & ~bits);
+    }
+
+    FileAttribute<?> forNewFile() {
+        return Permissions.attribute(PLAIN & ~bits);
+    }
+}

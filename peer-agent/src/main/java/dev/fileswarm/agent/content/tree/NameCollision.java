@@ -1,0 +1,16 @@
+package dev.fileswarm.agent.content.tree;
+
+/**
+ * Two paths in one folder that some file systems treat as the same.
+ *
+ * @param first the one that comes first in the index
+ */
+public record NameCollision(String first, String second, Kind kind) {
+    /** What a file system must ignore to merge the two. */
+    public enum Kind {
+        /** Upper and lower case, and possibly normalization as well. */
+        CASE,
+        /** Only Unicode normalization: the names look the same. */
+        NORMALIZATION
+    }
+}

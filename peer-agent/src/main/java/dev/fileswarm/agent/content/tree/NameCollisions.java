@@ -1,0 +1,95 @@
+package dev.fileswarm.agent.content.tree;
+
+import dev.fileswarm.agent.base.model.Digest;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Finds names that collide once case or normalization is ignored. It keeps a 64-bit fingerprint per entry in an open-addressing
+ * table, and confirms each match against the index.
+ */
+final class NameCollisions {
+    private static final long FREE = 0;
+
+    private final TreeIndex index;
+    private final boolean byCase;
+    private final boolean byNormalization;
+    private final long[] fingerprints;
+    private final MessageDigest sha256 = Digest.newSha256();
+
+    /** Keeps a hostile index from choosing its slots in the table. */
+    private final byte[] salt = new byte[Long.BYTES];
+
+    NameCollisions(TreeIndex index, boolean byCase, boolean byNormalization) {
+        this.index = index;
+        this.byCase = byCase;
+        this.byNormalization = byNormalization;
+        this.fingerprints = new long[index.entryCount() + index.entryCount() / 2 + 1];
+        ThreadLocalRandom.current().nextBytes(salt);
+    }
+
+    List<NameCollision> find(int limit) {
+        List<NameCollision> collisions = new ArrayList<>();
+        for (TreeEntry entry : index.entries()) {
+            if (collisions.size() == limit) break;
+            if (!add(fingerprint(entry.path()))) confirm(entry.path()).ifPresent(collisions::add);
+        }
+        return collisions;
+    }
+
+    private Optional<NameCollision> confirm(String second) {
+        String key = key(second);
+        for (TreeEntry entry : index.entries()) {
+            String first = entry.path();
+            if (first.equals(second)) break;
+            if (key(first).equals(key)) {
+                boolean looksEqual = decomposed(first).equals(decomposed(second));
+                NameCollision.Kind kind = looksEqual ? NameCollision.Kind.NORMALIZATION : NameCollision.Kind.CASE;
+                return Optional.of(new NameCollision(first, second, kind));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns false if the fingerprint was present. */
+    private boolean add(long fingerprint) {
+        int slot = Math.floorMod(fingerprint, fingerprints.length);
+        for (; fingerprints[slot] != FREE; slot = (slot + 1) % fingerprints.length) {
+            if (fingerprints[slot] == fingerprint) return false;
+        }
+        fingerprints[slot] = fingerprint;
+        return true;
+    }
+
+    private long fingerprint(String path) {
+        sha256.update(salt);
+        long hash = ByteBuffer.wrap(sha256.digest(key(path).getBytes(StandardCharsets.UTF_8)))
+                .getLong();
+        return hash == FREE ? 1 : hash;
+    }
+
+    /** The path with its last name folded. Colliding parents are reported themselves, not through their children. */
+    private String key(String path) {
+        String name = TreePaths.name(path);
+        if (byNormalization) name = decomposed(name);
+        if (byCase) name = caseFolded(name);
+        if (byCase && byNormalization) name = decomposed(name);
+        return TreePaths.child(TreePaths.parent(path), name);
+    }
+
+    /** Approximates full case folding, which the JDK lacks. Lowering first maps the capital sharp s to "ss" too. */
+    private static String caseFolded(String text) {
+        return text.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);
+    }
+
+    private static String decomposed(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFD);
+    }
+}

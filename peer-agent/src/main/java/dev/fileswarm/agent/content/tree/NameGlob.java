@@ -1,0 +1,132 @@
+package dev.fileswarm.agent.content.tree;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+
+/** A glob for one name: {@code *}, {@code ?}, bracket expressions and backslash escapes, matched by code point. */
+final class NameGlob {
+    /** Stands for {@code *} among the tokens. */
+    private static final IntPredicate STAR = character -> true;
+
+    /** The POSIX character classes by their names in {@link Pattern}. */
+    private static final Map<String, String> CLASSES = Map.ofEntries(
+            Map.entry("alnum", "Alnum"),
+            Map.entry("alpha", "Alpha"),
+            Map.entry("blank", "Blank"),
+            Map.entry("cntrl", "Cntrl"),
+            Map.entry("digit", "Digit"),
+            Map.entry("graph", "Graph"),
+            Map.entry("lower", "Lower"),
+            Map.entry("print", "Print"),
+            Map.entry("punct", "Punct"),
+            Map.entry("space", "Space"),
+            Map.entry("upper", "Upper"),
+            Map.entry("xdigit", "XDigit"));
+
+    private final List<IntPredicate> tokens;
+
+    /** @throws IllegalArgumentException with the reason, if the glob is malformed */
+    NameGlob(String glob) {
+        this.tokens = new Parser(glob).tokens();
+    }
+
+    /** Backtracks only to the latest star, so the time is at most the product of the two lengths. */
+    boolean matches(String name) {
+        int token = 0;
+        int at = 0;
+        int tokenAfterStar = -1;
+        int starEnd = 0;
+        while (at < name.length()) {
+            if (isStar(token)) {
+                tokenAfterStar = ++token;
+                starEnd = at;
+            } else if (token < tokens.size() && tokens.get(token).test(name.codePointAt(at))) {
+                token++;
+                at += Character.charCount(name.codePointAt(at));
+            } else if (tokenAfterStar >= 0) {
+                token = tokenAfterStar;
+                starEnd += Character.charCount(name.codePointAt(starEnd));
+                at = starEnd;
+            } else {
+                return false;
+            }
+        }
+        while (isStar(token)) token++;
+        return token == tokens.size();
+    }
+
+    private boolean isStar(int token) {
+        return token < tokens.size() && STAR.equals(tokens.get(token));
+    }
+
+    private static final class Parser {
+        private final String glob;
+        private int at;
+
+        Parser(String glob) {
+            this.glob = glob;
+        }
+
+        List<IntPredicate> tokens() {
+            List<IntPredicate> tokens = new ArrayList<>();
+            while (at < glob.length()) {
+                if (accept("*")) {
+                    tokens.add(STAR);
+                } else if (accept("?")) {
+                    tokens.add(character -> true);
+                } else if (accept("[")) {
+                    tokens.add(bracketExpression());
+                } else {
+                    int expected = literal();
+                    tokens.add(character -> character == expected);
+                }
+            }
+            return tokens;
+        }
+
+        private IntPredicate bracketExpression() {
+            boolean isNegated = accept("!") || accept("^");
+            IntPredicate members = member();
+            while (!accept("]")) members = members.or(member());
+            return isNegated ? members.negate() : members;
+        }
+
+        private IntPredicate member() {
+            if (at == glob.length())
+                throw new IllegalArgumentException("a \"[\" is not closed; write \\[ to match one");
+            int classEnd = glob.indexOf(":]", at + 2);
+            if (classEnd >= 0 && accept("[:")) return characterClass(classEnd);
+            int low = literal();
+            boolean isRange = at + 1 < glob.length() && !glob.startsWith("-]", at) && accept("-");
+            int high = isRange ? literal() : low;
+            return character -> character == low || (character > low && character <= high);
+        }
+
+        private IntPredicate characterClass(int end) {
+            String name = glob.substring(at, end);
+            String property = CLASSES.get(name);
+            if (property == null) throw new IllegalArgumentException("[:" + name + ":] is not a character class");
+            at = end + 2;
+            Pattern pattern = Pattern.compile("\\p{" + property + "}");
+            return character -> pattern.matcher(Character.toString(character)).matches();
+        }
+
+        private int literal() {
+            if (accept("\\") && at == glob.length()) {
+                throw new IllegalArgumentException("a name ends with a backslash; write \\\\ to match one");
+            }
+            int character = glob.codePointAt(at);
+            at += Character.charCount(character);
+            return character;
+        }
+
+        private boolean accept(String text) {
+            if (!glob.startsWith(text, at)) return false;
+            at += text.length();
+            return true;
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.fileswarm.agent.content.tree;
+
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects a part of a tree: what an include pattern covers (everything, if there is none) and no exclude pattern does. Patterns
+ * have gitignore syntax, and one that matches a folder covers everything below it. Immutable.
+ */
+public final class PathFilter {
+    public static final PathFilter ALL = of(List.of(), List.of());
+
+    private final GlobList includes;
+    private final GlobList excludes;
+
+    /** By file number. */
+    private final BitSet omittedFiles;
+
+    private PathFilter(GlobList includes, GlobList excludes, BitSet omittedFiles) {
+        this.omittedFiles = omittedFiles;
+        this.includes = includes;
+        this.excludes = excludes;
+    }
+
+    /**
+     * Parses the patterns of {@code --include} and {@code --exclude}.
+     *
+     * @throws IllegalArgumentException naming the pattern and the reason, if one is malformed
+     */
+    public static PathFilter of(List<String> includes, List<String> excludes) {
+        return new PathFilter(GlobList.of(includes), GlobList.of(excludes), new BitSet());
+    }
+
+    /** The same selection of one tree, less the files with these numbers. */
+    public PathFilter without(BitSet fileNumbers) {
+        BitSet omitted = (BitSet) omittedFiles.clone();
+        omitted.or(fileNumbers);
+        return new PathFilter(includes, excludes, omitted);
+    }
+
+    public boolean selectsAll() {
+        return hasNoPatterns() && omittedFiles.isEmpty();
+    }
+
+    private boolean hasNoPatterns() {
+        return includes.isEmpty() && excludes.isEmpty();
+    }
+
+    /** Whether the entry itself is selected. The folders above it need not be: see {@link #entriesOf}. */
+    public boolean selects(TreeEntry entry) {
+        if (entry instanceof TreeEntry.File file && omittedFiles.get(file.number())) return false;
+        return selects(entry.path(), entry instanceof TreeEntry.Folder);
+    }
+
+    public boolean selects(String path, boolean isFolder) {
+        if (hasNoPatterns()) return true;
+        List<String> names = List.of(path.split("/", -1));
+        return (includes.isEmpty() || includes.covers(names, isFolder)) && !excludes.covers(names, isFolder);
+    }
+
+    /** The selected entries and the folders above them, in index order: exactly what a receiver creates. */
+    public Iterable<TreeEntry> entriesOf(TreeIndex index) {
+        Iterable<TreeEntry> entries = index.entries(number -> !omittedFiles.get(number));
+        return hasNoPatterns() ? entries : () -> new Selection(entries.iterator());
+    }
+
+    /** The selected files, in index order. */
+    public Stream<TreeEntry.File> filesOf(TreeIndex index) {
+        return StreamSupport.stream(
+                        index.files(number -> !omittedFiles.get(number)).spliterator(), false)
+                .filter(this::selects);
+    }
+
+    /** The sum of the selected files' sizes. */
+    public long bytesOf(TreeIndex index) {
+        if (selectsAll()) return index.totalFileBytes();
+        return filesOf(index).mapToLong(TreeEntry.File::sizeBytes).sum();
+    }
+
+    /** The chunks of the body that hold bytes of selected files. */
+    public ChunkSet chunksOf(TreeIndex index) {
+        ChunkLayout layout = index.body().layout();
+        if (selectsAll()) return ChunkSet.all(layout.chunkCount());
+        ChunkSet chunks = ChunkSet.none(layout.chunkCount());
+        filesOf(index).flatMap(file -> BodyRange.chunksOf(index.body(), file)).forEach(chunks::add);
+        return chunks;
+    }
+
+    private final class Selection extends Lookahead<TreeEntry> {
+        private final Iterator<TreeEntry> entries;
+
+        /** The current entry and those folders above it that have not been returned, outermost first. */
+        private final Deque<TreeEntry> withheld = new ArrayDeque<>();
+
+        Selection(Iterator<TreeEntry> entries) {
+            this.entries = entries;
+        }
+
+        @Override
+        @Nullable
+        TreeEntry read() {
+            if (!withheld.isEmpty()) return withheld.removeFirst();
+            while (entries.hasNext()) {
+                TreeEntry entry = entries.next();
+                while (!withheld.isEmpty()
+                        && !TreePaths.isBelow(entry.path(), withheld.getLast().path())) {
+                    withheld.removeLast();
+                }
+                withheld.addLast(entry);
+                if (selects(entry)) return withheld.removeFirst();
+            }
+            withheld.clear();
+            return null;
+        }
+    }
+}

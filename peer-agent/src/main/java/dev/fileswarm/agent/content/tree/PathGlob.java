@@ -1,0 +1,61 @@
+package dev.fileswarm.agent.content.tree;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** One pattern in gitignore syntax. */
+final class PathGlob {
+    private static final NameGlob ANY_NAME = new NameGlob("*");
+
+    /** Stands for {@code **} among the parts. */
+    private static final NameGlob ANY_DEPTH = new NameGlob("**");
+
+    private final boolean isNegated;
+    private final boolean isFolderOnly;
+    private final boolean isAnchored;
+    private final List<NameGlob> parts = new ArrayList<>();
+
+    /** @throws IllegalArgumentException with the reason, if the pattern is malformed */
+    PathGlob(String pattern) {
+        isNegated = pattern.startsWith("!");
+        isFolderOnly = pattern.endsWith("/");
+        String glob = pattern.substring(isNegated ? 1 : 0, pattern.length() - (isFolderOnly ? 1 : 0));
+        isAnchored = glob.contains("/");
+        for (String part : glob.split("/", -1)) {
+            if (part.isEmpty() || part.equals(".")) continue;
+            boolean isAnyDepth = part.length() > 1 && part.chars().allMatch(character -> character == '*');
+            parts.add(isAnyDepth ? ANY_DEPTH : new NameGlob(part));
+        }
+        if (parts.isEmpty()) throw new IllegalArgumentException("it names nothing; use * for everything");
+        // A trailing "/**" matches everything inside a folder, but not the folder itself.
+        if (ANY_DEPTH.equals(parts.getLast())) parts.add(ANY_NAME);
+    }
+
+    boolean isNegated() {
+        return isNegated;
+    }
+
+    /** Whether the pattern matches the path itself. Backtracks only to the latest {@code **}. */
+    boolean matches(List<String> names, boolean isFolder) {
+        if ((isFolderOnly && !isFolder) || !parts.getLast().matches(names.getLast())) return false;
+        if (!isAnchored) return true;
+        int part = 0;
+        int partAfterGap = -1;
+        int gapEnd = 0;
+        for (int name = 0; name < names.size(); ) {
+            if (part < parts.size() && ANY_DEPTH.equals(parts.get(part))) {
+                partAfterGap = ++part;
+                gapEnd = name;
+            } else if (part < parts.size() && parts.get(part).matches(names.get(name))) {
+                part++;
+                name++;
+            } else if (partAfterGap >= 0) {
+                part = partAfterGap;
+                name = ++gapEnd;
+            } else {
+                return false;
+            }
+        }
+        return part == parts.size();
+    }
+}

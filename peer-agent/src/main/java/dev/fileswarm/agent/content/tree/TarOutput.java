@@ -1,0 +1,174 @@
+package dev.fileswarm.agent.content.tree;
+
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.content.hash.StreamHasher;
+import java.io.BufferedOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Iterator;
+import java.util.Objects;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the chunks of a body, written in order, into a POSIX (pax) tar stream of the selected entries. A file whose id is wrong
+ * fails before its last byte is passed on, so a reader sees a truncated archive.
+ *
+ * <p>Only {@link #finish} ends the archive and flushes it. The destination is never closed. Not thread-safe.
+ */
+public final class TarOutput extends OutputStream {
+    private static final int BUFFER_BYTES = 128 * 1024;
+    private static final int FILE_MODE = Integer.parseInt("644", 8);
+    private static final int EXECUTABLE_MODE = Integer.parseInt("755", 8);
+    private static final int LINK_MODE = Integer.parseInt("777", 8);
+
+    private final ChunkLayout layout;
+    private final ChunkSet chunks;
+    private final String topFolder;
+    private final Iterator<TreeEntry> entries;
+    private final OutputStream buffered;
+    private final TarArchiveOutputStream tar;
+    private final StreamHasher hasher = new StreamHasher();
+
+    /** A tree has no times, so its entries get the present, as files that are fetched into a folder do. */
+    private final FileTime time = FileTime.from(Instant.now().truncatedTo(ChronoUnit.SECONDS));
+
+    /** The file whose header has been written and whose bytes are due; null after the last one. */
+    private TreeEntry.@Nullable File current;
+
+    /** The body offset of the next byte. */
+    private long position;
+
+    /** The file whose bytes did not match its id, if a write has found one. */
+    private volatile TreeEntry.@Nullable File mismatched;
+
+    /**
+     * @param chunks the chunks that will be written, which must include {@link PathFilter#chunksOf}
+     * @param topFolder the name of the folder in the archive that holds the tree
+     */
+    public TarOutput(TreeIndex index, PathFilter filter, ChunkSet chunks, String topFolder, OutputStream destination)
+            throws IOException {
+        ChunkSet missing = filter.chunksOf(index);
+        missing.removeAll(chunks);
+        if (!missing.isEmpty()) throw new IllegalArgumentException("the selected files also need " + missing);
+        this.layout = index.body().layout();
+        this.chunks = chunks.copy();
+        this.topFolder = topFolder;
+        this.entries = filter.entriesOf(index).iterator();
+        this.buffered = new BufferedOutputStream(destination, BUFFER_BYTES);
+        this.tar = new TarArchiveOutputStream(buffered, StandardCharsets.UTF_8.name());
+        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+        tar.setAddPaxHeadersForNonAsciiNames(true);
+        tar.putArchiveEntry(header("", TarConstants.LF_DIR, EXECUTABLE_MODE));
+        advanceToNextFile();
+        skipAbsentChunks();
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        Objects.checkFromIndexSize(offset, length, bytes.length);
+        for (int done = 0; done < length; ) {
+            if (position == layout.sizeBytes()) throw new IOException("more bytes were written than the chunks have");
+            long restOfChunk = layout.maxChunkLength() - position % layout.maxChunkLength();
+            int count = consume(bytes, offset + done, (int) Math.min(length - done, restOfChunk));
+            done += count;
+            position += count;
+            if (count == restOfChunk) skipAbsentChunks();
+        }
+    }
+
+    /**
+     * Writes the end-of-archive marker and flushes.
+     *
+     * @throws EOFException if bytes of a selected file are missing
+     */
+    public void finish() throws IOException {
+        if (current != null)
+            throw new EOFException("the body ended before the end of " + TreePaths.quote(current.path()));
+        tar.finish();
+        buffered.flush();
+    }
+
+    /** Fails if a write has found a wrong file id. Any thread may call this. */
+    public void requireValidIndex() throws InvalidIndexException {
+        TreeEntry.File file = mismatched;
+        if (file != null) throw InvalidIndexException.wrongFileId(file);
+    }
+
+    /** Passes on bytes of the current file, or drops bytes that no selected file has. Returns how many it took. */
+    private int consume(byte[] bytes, int offset, int length) throws IOException {
+        TreeEntry.File file = current;
+        if (file == null) return (int) Math.min(length, layout.sizeBytes() - position);
+        if (position < file.bodyOffset()) return (int) Math.min(length, file.bodyOffset() - position);
+        int count = (int) Math.min(length, file.bodyEnd() - position);
+        boolean endsFile = position + count == file.bodyEnd();
+        hasher.update(bytes, offset, count);
+        if (endsFile && !hasher.finish().equals(file.content())) {
+            mismatched = file;
+            throw InvalidIndexException.wrongFileId(file);
+        }
+        tar.write(bytes, offset, count);
+        if (endsFile) advanceToNextFile();
+        return count;
+    }
+
+    /** Closes the open entry, and writes entries up to the header of the next file that has bytes. */
+    private void advanceToNextFile() throws IOException {
+        current = null;
+        tar.closeArchiveEntry();
+        while (entries.hasNext()) {
+            TreeEntry entry = entries.next();
+            tar.putArchiveEntry(header(entry));
+            if (entry instanceof TreeEntry.File file && file.sizeBytes() > 0) {
+                current = file;
+                return;
+            }
+            tar.closeArchiveEntry();
+        }
+    }
+
+    /** Moves from a chunk border to the start of the next chunk that will be written. */
+    private void skipAbsentChunks() {
+        if (position == layout.sizeBytes()) return;
+        int next = chunks.nextFrom((int) (position / layout.maxChunkLength()));
+        position = next < 0 ? layout.sizeBytes() : next * layout.maxChunkLength();
+    }
+
+    private TarArchiveEntry header(TreeEntry entry) {
+        return switch (entry) {
+            case TreeEntry.Folder folder -> header(folder.path() + "/", TarConstants.LF_DIR, EXECUTABLE_MODE);
+            case TreeEntry.File file -> {
+                int mode = file.isExecutable() ? EXECUTABLE_MODE : FILE_MODE;
+                TarArchiveEntry header = header(file.path(), TarConstants.LF_NORMAL, mode);
+                header.setSize(file.sizeBytes());
+                yield header;
+            }
+            case TreeEntry.Link link -> {
+                TarArchiveEntry header = header(link.path(), TarConstants.LF_SYMLINK, LINK_MODE);
+                header.setLinkName(link.target());
+                yield header;
+            }
+        };
+    }
+
+    private TarArchiveEntry header(String path, byte type, int mode) {
+        TarArchiveEntry header = new TarArchiveEntry(topFolder + "/" + path, type);
+        header.setMode(mode);
+        header.setLastModifiedTime(time);
+        return header;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.fileswarm.agent.content.tree;
+
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.hash.StreamHasher;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The name of a tree: {@code tree-} and the standard-layout content id of its index. */
+public record TreeId(ContentId index) {
+    public static final String PREFIX = "tree-";
+
+    public TreeId {
+        if (index.layout().kind() != ChunkLayout.Kind.STANDARD) {
+            throw new IllegalArgumentException("a tree id has no layout suffix, but " + PREFIX + index + " has one");
+        }
+    }
+
+    /**
+     * Parses the canonical text form.
+     *
+     * @throws IllegalArgumentException saying what is wrong, if the text is not a tree id
+     */
+    public static TreeId parse(String text) {
+        try {
+            if (text.startsWith(PREFIX)) return new TreeId(ContentId.parse(text.substring(PREFIX.length())));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(notATreeId(text), e);
+        }
+        throw new IllegalArgumentException(notATreeId(text));
+    }
+
+    /** Hashes an index file. */
+    public static TreeId of(Path indexFile) throws IOException {
+        return new TreeId(new StreamHasher().hash(indexFile));
+    }
+
+    /** Refuses an index by its size alone, so that a receiver need not fetch it first. */
+    public void requireWithinLimits() throws InvalidIndexException {
+        TreeLimits.requireIndexSize(index.sizeBytes());
+    }
+
+    @Override
+    public String toString() {
+        return PREFIX + index;
+    }
+
+    private static String notATreeId(String text) {
+        return "not a tree id: " + TreePaths.quote(text) + "; expected \"" + PREFIX
+                + "\", 64 hex digits, \"-\" and the size of the index in bytes";
+    }
+}

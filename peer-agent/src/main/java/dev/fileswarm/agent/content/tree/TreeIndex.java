@@ -1,0 +1,241 @@
+package dev.fileswarm.agent.content.tree;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.tree.IndexReader.Position;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A validated index on disk. It holds one open file, at most 4 MiB of checkpoints, and one bit for each entry.
+ *
+ * <p>Thread-safe, and unaffected by interrupts. Read errors after {@link #open} are {@link UncheckedIOException}s.
+ */
+public final class TreeIndex implements AutoCloseable {
+    static final int STREAM_BUFFER_BYTES = 64 * 1024;
+    private static final int LOOKUP_BUFFER_BYTES = 4 * 1024;
+
+    private final PositionalFile file;
+    private final IndexHeader header;
+    private final IndexOutline outline;
+
+    private TreeIndex(PositionalFile file) throws IOException {
+        TreeLimits.requireIndexSize(file.sizeBytes());
+        byte[] headerBytes = new byte[IndexHeader.BYTES];
+        file.read(0, headerBytes);
+        this.file = file;
+        this.header = IndexHeader.decode(headerBytes);
+        this.outline = IndexOutline.of(file, header);
+        if (header.isSingleFile()) validateSingleFile();
+    }
+
+    /**
+     * Opens an untrusted index and validates all of it in one pass. The file must not change while it is open.
+     *
+     * @throws InvalidIndexException if it breaks a rule of the format
+     */
+    public static TreeIndex open(Path file) throws IOException {
+        PositionalFile opened = PositionalFile.openReadOnly(file);
+        try {
+            return new TreeIndex(opened);
+        } catch (IOException | RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    public ContentId body() {
+        return header.body();
+    }
+
+    /** Whether the tree is one file rather than a folder. Its only entry then has the file's name. */
+    public boolean isSingleFile() {
+        return header.isSingleFile();
+    }
+
+    public int entryCount() {
+        return header.entryCount();
+    }
+
+    public int fileCount() {
+        return header.fileCount();
+    }
+
+    /** The sum of the files' sizes, which is the body's size without its padding. */
+    public long totalFileBytes() {
+        return header.totalFileBytes();
+    }
+
+    /** All entries in index order. An iterator needs no closing. */
+    public Iterable<TreeEntry> entries() {
+        return entries(_ -> true);
+    }
+
+    /** All folders and links, and the files with these numbers. */
+    Iterable<TreeEntry> entries(IntPredicate hasNumber) {
+        return select(reader -> !reader.kind().isFile() || hasNumber.test(reader.filesRead() - 1), IndexReader::entry);
+    }
+
+    Iterable<TreeEntry> links() {
+        return select(reader -> reader.kind() == EntryKind.LINK, IndexReader::entry);
+    }
+
+    /** All files in index order, empty ones included. */
+    public Iterable<TreeEntry.File> files() {
+        return files(_ -> true);
+    }
+
+    /** The files with these numbers, in index order. */
+    public Iterable<TreeEntry.File> files(IntPredicate hasNumber) {
+        return select(reader -> reader.kind().isFile() && hasNumber.test(reader.filesRead() - 1), IndexReader::file);
+    }
+
+    /** The files whose size passes the test, in index order. */
+    public Iterable<TreeEntry.File> filesOfSize(LongPredicate hasSize) {
+        return select(reader -> reader.kind().isFile() && hasSize.test(reader.sizeBytes()), IndexReader::file);
+    }
+
+    /** The files that are segments of their own, in index order. */
+    public Iterable<TreeEntry.File> largeFiles() {
+        return filesOfSize(size -> size >= BodyLayout.LARGE_FILE_BYTES);
+    }
+
+    /** Makes objects only of the selected entries, which is most of the cost of a pass. */
+    private <T> Iterable<T> select(Predicate<IndexReader> isSelected, Function<IndexReader, T> toEntry) {
+        return () -> new Lookahead<>() {
+            private final IndexReader reader = streamReader();
+
+            @Override
+            @Nullable
+            T read() throws IOException {
+                while (reader.next()) {
+                    if (isSelected.test(reader)) return toEntry.apply(reader);
+                }
+                return null;
+            }
+        };
+    }
+
+    /** The segments of the body in order. Only for an index made here: a hostile one can put all its files in one pack. */
+    public Iterable<Segment> segments() {
+        return () -> new Lookahead<>() {
+            private final IndexReader reader = streamReader();
+            private List<TreeEntry.File> pending = new ArrayList<>();
+
+            @Override
+            @Nullable
+            Segment read() throws IOException {
+                List<TreeEntry.File> files = pending;
+                pending = new ArrayList<>();
+                while (reader.next()) {
+                    if (reader.startsSegment() && !files.isEmpty()) {
+                        pending.add(reader.file());
+                        return new Segment(files, /* isLast= */ false);
+                    }
+                    if (reader.sizeBytes() > 0) files.add(reader.file());
+                }
+                return files.isEmpty() ? null : new Segment(files, /* isLast= */ true);
+            }
+        };
+    }
+
+    /** The non-empty files that overlap a range of the body, in order. Bytes of the range outside them are padding. */
+    public List<TreeEntry.File> filesIn(long bodyOffset, long lengthBytes) {
+        List<TreeEntry.File> files = new ArrayList<>();
+        if (lengthBytes <= 0) return files;
+        long end = Math.min(bodyOffset + lengthBytes, body().sizeBytes());
+        IndexReader reader = lookupReader(outline.checkpoints().last(position -> position.isBefore(bodyOffset)));
+        try {
+            while (reader.bodyEnd() < end && reader.next()) {
+                boolean overlaps = reader.bodyEnd() > bodyOffset && reader.bodyEnd() - reader.sizeBytes() < end;
+                if (reader.sizeBytes() > 0 && overlaps) files.add(reader.file());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return files;
+    }
+
+    /** The entry with exactly this path. Links are not followed. */
+    public Optional<TreeEntry> find(String path) {
+        return ceiling(path).filter(entry -> entry.path().equals(path));
+    }
+
+    /** The entries directly in a folder, whose path is empty for the root. Skips over what is below them without reading it. */
+    public Stream<TreeEntry> children(String folder) {
+        // "/" sorts below NUL, which no path contains, so the successor of PATH + NUL is the first entry that is not
+        // below PATH.
+        return Stream.iterate(
+                        ceiling(TreePaths.child(folder, "")),
+                        next -> next.isPresent()
+                                && TreePaths.parent(next.get().path()).equals(folder),
+                        child -> ceiling(child.orElseThrow().path() + '\0'))
+                .map(Optional::orElseThrow);
+    }
+
+    /** The first entry whose path is not before the given one in index order. */
+    public Optional<TreeEntry> ceiling(String path) {
+        byte[] wanted = path.getBytes(StandardCharsets.UTF_8);
+        IndexReader reader = lookupReader(outline.checkpoints().last(position -> position.isBefore(wanted)));
+        try {
+            while (reader.next()) {
+                if (reader.comparePathTo(wanted) >= 0) return Optional.of(reader.entry());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Optional.empty();
+    }
+
+    /** A link that leaves the tree or cannot be shown to stay inside. If there is none, no chain of links leaves it. */
+    public Optional<TreeEntry.Link> firstOutsideLink() {
+        return outsideLinks(1).stream().findFirst();
+    }
+
+    /** As {@link #firstOutsideLink}, for up to {@code limit} links. */
+    public List<TreeEntry.Link> outsideLinks(int limit) {
+        return new OutsideLinks(this).find(limit);
+    }
+
+    /** The first two names in one folder that a file system which ignores the given differences would merge. */
+    public Optional<NameCollision> firstCollision(boolean byCase, boolean byNormalization) {
+        return collisions(byCase, byNormalization, 1).stream().findFirst();
+    }
+
+    /** As {@link #firstCollision}, for up to {@code limit} collisions. Takes 12 bytes of heap per entry while it runs. */
+    public List<NameCollision> collisions(boolean byCase, boolean byNormalization, int limit) {
+        if (!byCase && !byNormalization) return List.of();
+        return new NameCollisions(this, byCase, byNormalization).find(limit);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+
+    private void validateSingleFile() throws IOException {
+        if (header.entryCount() != 1 || header.fileCount() != 1) {
+            throw new InvalidIndexException("it is marked as a single file, but does not list exactly one file");
+        }
+        TreeEntry.File only = files().iterator().next();
+        if (!only.content().equals(header.body())) throw InvalidIndexException.wrongFileId(only);
+    }
+
+    private IndexReader streamReader() {
+        return new IndexReader(file, header, Position.START, STREAM_BUFFER_BYTES, outline.packEnds());
+    }
+
+    private IndexReader lookupReader(Position start) {
+        return new IndexReader(file, header, start, LOOKUP_BUFFER_BYTES, outline.packEnds());
+    }
+}

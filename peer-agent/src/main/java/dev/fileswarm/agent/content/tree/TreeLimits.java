@@ -1,0 +1,27 @@
+package dev.fileswarm.agent.content.tree;
+
+/** The limits of the format. An index beyond them is invalid on every machine. */
+public final class TreeLimits {
+    public static final int MAX_ENTRIES = 5_000_000;
+
+    /** Of one name, in UTF-8. Linux's NAME_MAX. */
+    public static final int MAX_NAME_BYTES = 255;
+
+    /** Of a path or a link target, in UTF-8. Linux's PATH_MAX without the terminator. */
+    public static final int MAX_PATH_BYTES = 4095;
+
+    /** Of all paths and link targets together. Prefix compression would otherwise let a small index cost much work. */
+    public static final long MAX_TOTAL_PATH_BYTES = 800_000_000;
+
+    /** No index within the other limits is larger. */
+    public static final long MAX_INDEX_BYTES = 1L << 30;
+
+    private TreeLimits() {}
+
+    static void requireIndexSize(long sizeBytes) throws InvalidIndexException {
+        if (sizeBytes < IndexHeader.BYTES || sizeBytes > MAX_INDEX_BYTES) {
+            throw new InvalidIndexException(
+                    "it has " + sizeBytes + " bytes, outside " + IndexHeader.BYTES + " to " + MAX_INDEX_BYTES);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.fileswarm.agent.content.tree;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The syntax and the order of the paths in a tree. */
+public final class TreePaths {
+    private TreePaths() {}
+
+    /** Compares in index order: by UTF-8 bytes, with {@code /} below every other byte. */
+    public static int compare(String left, String right) {
+        int length = Math.min(left.length(), right.length());
+        for (int at = 0; at < length; at++) {
+            if (left.charAt(at) != right.charAt(at)) return rank(left.codePointAt(at)) - rank(right.codePointAt(at));
+        }
+        return left.length() - right.length();
+    }
+
+    /** The last name of a path. */
+    public static String name(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    /** The path of the folder that holds an entry; empty for the root. */
+    public static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+    }
+
+    /** The path of a name in a folder, which is empty for the root. */
+    public static String child(String folder, String name) {
+        return folder.isEmpty() ? name : folder + '/' + name;
+    }
+
+    /** Whether a path lies inside a folder other than the root, at any depth. */
+    public static boolean isBelow(String path, String folder) {
+        return path.startsWith(folder) && path.startsWith("/", folder.length());
+    }
+
+    /** Quotes untrusted text for a message, escaping the characters that a terminal would act on. */
+    public static String quote(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        text.codePoints().forEach(character -> {
+            if (Character.isISOControl(character) || Character.getType(character) == Character.FORMAT) {
+                quoted.append(String.format("\\u%04x", character));
+            } else {
+                quoted.appendCodePoint(character);
+            }
+        });
+        return quoted.append('"').toString();
+    }
+
+    static int compare(byte[] left, int leftLength, byte[] right) {
+        int at = Arrays.mismatch(left, 0, leftLength, right, 0, right.length);
+        if (at < 0 || at == leftLength || at == right.length) return leftLength - right.length;
+        return rank(Byte.toUnsignedInt(left[at])) - rank(Byte.toUnsignedInt(right[at]));
+    }
+
+    /** The sort key of a byte or a code point. */
+    static int rank(int character) {
+        return character == '/' ? -1 : character;
+    }
+
+    /** Says why the bytes are not a path, as a predicate such as "is absolute". */
+    static Optional<String> pathProblem(byte[] path, int length) {
+        if (length > 0 && path[0] == '/') return Optional.of("is absolute");
+        int start = 0;
+        for (int end = 0; end <= length; end++) {
+            if (end < length && path[end] != '/') continue;
+            int nameBytes = end - start;
+            if (nameBytes == 0) return Optional.of("has an empty name");
+            if (nameBytes <= 2 && path[start] == '.' && path[end - 1] == '.') {
+                return Optional.of("has \".\" or \"..\" as a name");
+            }
+            if (nameBytes > TreeLimits.MAX_NAME_BYTES) {
+                return Optional.of("has a name of more than " + TreeLimits.MAX_NAME_BYTES + " bytes");
+            }
+            start = end + 1;
+        }
+        return textProblem(path, length);
+    }
+
+    /** Says why the bytes are not text that a file system can store. */
+    static Optional<String> textProblem(byte[] text, int length) {
+        boolean isAscii = true;
+        for (int at = 0; at < length; at++) {
+            if (text[at] == 0) return Optional.of("contains a NUL byte");
+            isAscii &= text[at] > 0;
+        }
+        try {
+            if (!isAscii) StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text, 0, length));
+            return Optional.empty();
+        } catch (CharacterCodingException e) {
+            return Optional.of("is not valid UTF-8");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.tree.GlobList;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The rules that leave entries of one folder out of a tree. Immutable. */
+final class Exclusions {
+    private static final String IGNORE_FILE = ".fileswarmignore";
+    private static final Set<String> VERSION_CONTROL = Set.of(".git", ".hg", ".svn");
+
+    private final ScanOptions options;
+
+    /** In order of precedence: the excludes, then the ignore files from the innermost outwards. */
+    private final List<Rule> rules;
+
+    /** @param depth the number of names between the root and the folder that the patterns are relative to */
+    private record Rule(GlobList patterns, int depth, LeftOutReason reason) {}
+
+    Exclusions(ScanOptions options) {
+        this(options, List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED)));
+    }
+
+    private Exclusions(ScanOptions options, List<Rule> rules) {
+        this.options = options;
+        this.rules = rules;
+    }
+
+    /** The rules inside a folder, which add its ignore file. */
+    Exclusions inside(Path folder, int depth) throws ScanException {
+        Path file = folder.resolve(IGNORE_FILE);
+        if (!Files.isRegularFile(file)) return this;
+        List<Rule> extended = new ArrayList<>(rules);
+        extended.add(1, new Rule(read(file), depth, LeftOutReason.IGNORED));
+        return new Exclusions(options, extended);
+    }
+
+    /** @param names the entry's path below the root */
+    Optional<LeftOutReason> reasonFor(Path location, List<String> names, boolean isFolder) {
+        if (VERSION_CONTROL.contains(names.getLast())) return Optional.of(LeftOutReason.VERSION_CONTROL);
+        if (options.ownFiles().test(location)) return Optional.of(LeftOutReason.OWN_FILE);
+        for (Rule rule : rules) {
+            GlobList.Match match = rule.patterns().match(names.subList(rule.depth(), names.size()), isFolder);
+            if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());
+            if (match == GlobList.Match.NEGATED) break;
+        }
+        return Optional.empty();
+    }
+
+    private static GlobList read(Path file) throws ScanException {
+        try {
+            return GlobList.ofIgnoreFile(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            throw ScanException.invalidIgnoreFile(file, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw ScanException.readFailed(file, e);
+        }
+    }
+}

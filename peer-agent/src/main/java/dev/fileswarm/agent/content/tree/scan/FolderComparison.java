@@ -1,0 +1,193 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.hash.ContentHasher;
+import dev.fileswarm.agent.content.hash.FileChangingException;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.ParallelTasks;
+import dev.fileswarm.agent.content.hash.ProgressCounter;
+import dev.fileswarm.agent.content.hash.StreamHasher;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a folder with a tree by hashing it. Times are ignored. */
+public final class FolderComparison {
+    /** Entries are compared in windows, whose files are hashed in parallel and whose differences are then sorted. */
+    private static final int WINDOW_ENTRIES = 4096;
+
+    /** A file of this size keeps all cores busy by itself. */
+    private static final long SPLIT_FILE_BYTES = 16 << 20;
+
+    private final Source source;
+    private final ScanOptions options;
+    private final ProgressCounter progress;
+    private final Consumer<Difference> listener;
+    private final Queue<Difference> found = new ConcurrentLinkedQueue<>();
+    private final List<TreeEntry.File> toHash = new ArrayList<>();
+
+    /** The latest folder of the tree that is not a folder on disk. Nothing below it is looked at, so no link is followed. */
+    private @Nullable String absentFolder;
+
+    private FolderComparison(
+            Source source, ScanOptions options, ProgressCounter progress, Consumer<Difference> listener) {
+        this.source = source;
+        this.options = options;
+        this.progress = progress;
+        this.listener = listener;
+    }
+
+    /**
+     * Reports the differences on the calling thread and returns their number: first those of the tree's entries, in index
+     * order, then the extra entries.
+     *
+     * @param folder for a single-file tree, the file itself or a folder that holds it; nothing is extra then
+     * @param options what a push with these options would leave out is not extra, and links that it would follow are followed
+     * @throws ScanException if something cannot be read
+     */
+    public static long compare(
+            TreeIndex index,
+            Path folder,
+            PathFilter filter,
+            ScanOptions options,
+            HashProgress progress,
+            Consumer<Difference> differences)
+            throws IOException, InterruptedException {
+        Source source = Source.resolve(folder);
+        if (!source.isFolder() && !index.isSingleFile()) {
+            differences.accept(new Difference(".", Difference.Kind.KIND));
+            return 1;
+        }
+        AtomicLong count = new AtomicLong();
+        Consumer<Difference> counting = differences.andThen(_ -> count.incrementAndGet());
+        try {
+            ProgressCounter counter = new ProgressCounter(filter.bytesOf(index), progress);
+            new FolderComparison(source, options, counter, counting).compareEntries(filter.entriesOf(index));
+            if (!index.isSingleFile()) FolderWalk.walk(source, options, new ExtraEntries(index, filter, counting));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        return count.get();
+    }
+
+    private void compareEntries(Iterable<TreeEntry> entries) throws IOException, InterruptedException {
+        for (Iterator<TreeEntry> rest = entries.iterator(); rest.hasNext(); ) {
+            for (int count = 0; count < WINDOW_ENTRIES && rest.hasNext(); count++) inspect(rest.next());
+            hashFiles();
+            found.stream()
+                    .sorted(Comparator.comparing(Difference::path, TreePaths::compare)
+                            .thenComparing(Difference::kind))
+                    .forEach(listener);
+            found.clear();
+        }
+    }
+
+    private void inspect(TreeEntry entry) throws ScanException {
+        boolean isParentAbsent = absentFolder != null && TreePaths.isBelow(entry.path(), absentFolder);
+        Optional<FileStatus> status = isParentAbsent ? Optional.empty() : statusOf(entry);
+        if (status.isEmpty() || status.get().kind() != ListedEntry.of(entry).kind()) {
+            report(entry, status.isEmpty() ? Difference.Kind.MISSING : Difference.Kind.KIND);
+            if (entry instanceof TreeEntry.Folder && !isParentAbsent) absentFolder = entry.path();
+            if (entry instanceof TreeEntry.File file) progress.add(file.sizeBytes());
+        } else if (entry instanceof TreeEntry.File file) {
+            inspectFile(file, status.get());
+        } else if (entry instanceof TreeEntry.Link link && !targetOf(link).equals(link.target())) {
+            report(link, Difference.Kind.LINK_TARGET);
+        }
+    }
+
+    private void inspectFile(TreeEntry.File file, FileStatus status) {
+        if (status.isExecutable() != file.isExecutable()) report(file, Difference.Kind.MODE);
+        if (status.identity().sizeBytes() != file.sizeBytes()) {
+            report(file, Difference.Kind.CONTENT);
+            progress.add(file.sizeBytes());
+        } else if (file.sizeBytes() > 0) {
+            toHash.add(file);
+        }
+    }
+
+    private void hashFiles() throws IOException, InterruptedException {
+        Iterator<TreeEntry.File> small = toHash.stream()
+                .filter(file -> file.sizeBytes() < SPLIT_FILE_BYTES)
+                .iterator();
+        ParallelTasks.run("compare", small, () -> {
+            StreamHasher hasher = new StreamHasher();
+            return file -> compareContent(file, hashWhole(file, hasher));
+        });
+        for (TreeEntry.File file : toHash) {
+            if (file.sizeBytes() >= SPLIT_FILE_BYTES) compareContent(file, hashSplit(file));
+        }
+        toHash.clear();
+    }
+
+    private ContentId hashWhole(TreeEntry.File file, StreamHasher hasher) throws ScanException {
+        Path location = source.locate(file.path());
+        try {
+            ContentId content = hasher.hash(location);
+            progress.add(file.sizeBytes());
+            return content;
+        } catch (IOException e) {
+            throw ScanException.readFailed(location, e);
+        }
+    }
+
+    private ContentId hashSplit(TreeEntry.File file) throws ScanException, InterruptedException {
+        Path location = source.locate(file.path());
+        AtomicLong reportedBytes = new AtomicLong();
+        HashProgress ofFile = (doneBytes, _) -> progress.add(doneBytes - reportedBytes.getAndSet(doneBytes));
+        try {
+            return ContentHasher.hash(location.toRealPath(), ChunkLayout::standard, ofFile)
+                    .content();
+        } catch (FileChangingException e) {
+            throw ScanException.changed(location);
+        } catch (IOException e) {
+            throw ScanException.readFailed(location, e);
+        }
+    }
+
+    private void compareContent(TreeEntry.File file, ContentId actual) {
+        if (!actual.equals(file.content())) report(file, Difference.Kind.CONTENT);
+    }
+
+    private Optional<FileStatus> statusOf(TreeEntry entry) throws ScanException {
+        Path location = source.locate(entry.path());
+        try {
+            return Optional.of(FileStatus.of(location, options.linkOptions()));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw ScanException.readFailed(location, e);
+        }
+    }
+
+    private String targetOf(TreeEntry.Link link) throws ScanException {
+        Path location = source.locate(link.path());
+        try {
+            return Files.readSymbolicLink(location).toString();
+        } catch (IOException e) {
+            throw ScanException.readFailed(location, e);
+        }
+    }
+
+    private void report(TreeEntry entry, Difference.Kind kind) {
+        found.add(new Difference(entry.path(), kind));
+    }
+}

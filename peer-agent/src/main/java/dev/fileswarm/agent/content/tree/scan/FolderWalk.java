@@ -1,0 +1,158 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import com.google.errorprone.annotations.MustBeClosed;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.TreeLimits;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Visits the entries that a push takes from a folder, in index order. A folder is closed before its children are entered. */
+final class FolderWalk {
+    private final ScanOptions options;
+    private final Visitor visitor;
+
+    /** The path of the current entry. */
+    private final List<String> names = new ArrayList<>();
+
+    /** The folders being walked, by which a loop is recognized. */
+    private final List<FileStatus> ancestors = new ArrayList<>();
+
+    /** Receives the entries, each with its path below the root and its place on disk. */
+    interface Visitor {
+        /** A folder, a file or a link. */
+        void entry(String path, Path location, FileStatus status) throws IOException;
+
+        /** An entry whose name is not valid UTF-8. It comes out of order, and is not entered. */
+        void invalidName(String lossyPath, Path location) throws IOException;
+
+        /** An entry that is not part of the tree. It is not entered. */
+        void leftOut(String path, LeftOutReason reason);
+    }
+
+    private FolderWalk(ScanOptions options, Visitor visitor) {
+        this.options = options;
+        this.visitor = visitor;
+    }
+
+    static void walk(Source folder, ScanOptions options, Visitor visitor) throws IOException, InterruptedException {
+        new FolderWalk(options, visitor).enter(folder.root(), folder.status(), new Exclusions(options));
+    }
+
+    /** Whether the path's bytes survive decoding. The JDK replaces those that do not by U+FFFD. */
+    static boolean isValidText(Path path) {
+        String text = path.toString();
+        try {
+            return text.indexOf('\ufffd') < 0
+                    || path.getFileSystem().getPath(text).equals(path);
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+
+    private void enter(Path folder, FileStatus status, Exclusions outer) throws IOException, InterruptedException {
+        if (ancestors.stream().anyMatch(status::isSameFile)) throw ScanException.linkLoop(folder);
+        ancestors.add(status);
+        Exclusions exclusions = outer.inside(folder, names.size());
+        try (SortedNames children = new SortedNames(SortedNames.RUN_NAMES)) {
+            list(folder, exclusions, children);
+            for (String name = children.next(); name != null; name = children.next()) {
+                visit(folder.resolve(name), name, /* isNameValid= */ true, exclusions);
+            }
+        }
+        ancestors.removeLast();
+    }
+
+    private void list(Path folder, Exclusions exclusions, SortedNames into) throws IOException, InterruptedException {
+        int count = 0;
+        try (DirectoryStream<Path> children = open(folder)) {
+            for (Path child : children) {
+                if (++count > TreeLimits.MAX_ENTRIES) {
+                    throw ScanException.overLimit(folder, "it has more than " + TreeLimits.MAX_ENTRIES + " entries");
+                }
+                Path name = child.getFileName();
+                if (isValidText(name)) {
+                    into.add(name.toString());
+                } else {
+                    visit(child, name.toString(), /* isNameValid= */ false, exclusions);
+                }
+            }
+        } catch (DirectoryIteratorException e) {
+            throw ScanException.readFailed(folder, Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    private void visit(Path location, String name, boolean isNameValid, Exclusions exclusions)
+            throws IOException, InterruptedException {
+        if (Thread.interrupted()) throw new InterruptedException("listing " + location);
+        names.add(name);
+        String path = String.join("/", names);
+        Optional<FileStatus> status = statusUnlessLeftOut(path, location, exclusions);
+        if (status.isPresent() && !isNameValid) {
+            visitor.invalidName(path, location);
+        } else if (status.isPresent()) {
+            visitor.entry(path, location, status.get());
+            if (status.get().kind() == FileStatus.Kind.FOLDER) enter(location, status.get(), exclusions);
+        }
+        names.removeLast();
+    }
+
+    private Optional<FileStatus> statusUnlessLeftOut(String path, Path location, Exclusions exclusions)
+            throws ScanException {
+        Path resolved;
+        FileStatus status;
+        try {
+            status = status(location);
+            boolean isFollowed = status.kind() == FileStatus.Kind.LINK && options.links() == LinkPolicy.FOLLOW;
+            resolved = isFollowed ? follow(location) : location;
+            if (isFollowed) status = status(resolved);
+        } catch (ScanException e) {
+            // An excluded entry may be a broken link, or a temporary file that has just been deleted.
+            visitor.leftOut(path, exclusions.reasonFor(location, names, true).orElseThrow(() -> e));
+            return Optional.empty();
+        }
+        Optional<LeftOutReason> reason = exclusions.reasonFor(location, names, status.kind() == FileStatus.Kind.FOLDER);
+        if (reason.isEmpty() && !resolved.equals(location) && options.ownFiles().test(resolved)) {
+            reason = Optional.of(LeftOutReason.OWN_FILE);
+        }
+        if (reason.isEmpty() && status.kind() == FileStatus.Kind.SPECIAL) {
+            reason = Optional.of(LeftOutReason.SPECIAL_FILE);
+        }
+        if (reason.isEmpty()) return Optional.of(status);
+        visitor.leftOut(path, reason.get());
+        return Optional.empty();
+    }
+
+    private static FileStatus status(Path location) throws ScanException {
+        try {
+            return FileStatus.of(location, LinkOption.NOFOLLOW_LINKS);
+        } catch (IOException e) {
+            throw ScanException.readFailed(location, e);
+        }
+    }
+
+    private static Path follow(Path link) throws ScanException {
+        try {
+            return link.toRealPath();
+        } catch (IOException e) {
+            throw ScanException.brokenLink(link, e);
+        }
+    }
+
+    @MustBeClosed
+    private static DirectoryStream<Path> open(Path folder) throws ScanException {
+        try {
+            return Files.newDirectoryStream(folder);
+        } catch (IOException e) {
+            throw ScanException.readFailed(folder, e);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+/** Why an entry of a folder is not in its tree. */
+public enum LeftOutReason {
+    VERSION_CONTROL("version control data"),
+    OWN_FILE("Fileswarm's own files"),
+    EXCLUDED("matched by --exclude"),
+    IGNORED("matched by .fileswarmignore"),
+    SPECIAL_FILE("sockets, devices and pipes");
+
+    private final String description;
+
+    LeftOutReason(String description) {
+        this.description = description;
+    }
+
+    /** A label for the entries with this reason. */
+    public String description() {
+        return description;
+    }
+}

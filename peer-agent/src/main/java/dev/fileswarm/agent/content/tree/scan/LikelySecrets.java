@@ -1,0 +1,122 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Collects the paths that their owner may not want to share. A heuristic for a warning, not a secret scanner. */
+public final class LikelySecrets {
+    private static final Set<String> NAMES = Set.of(
+            ".env", ".git-credentials", ".netrc", ".pgpass", ".pypirc", "id_dsa", "id_ecdsa", "id_ed25519", "id_rsa");
+    private static final List<String> PATHS = List.of(".aws/credentials", ".docker/config.json", ".kube/config");
+    private static final List<String> KEY_STORE_SUFFIXES = List.of(".p12", ".pfx", ".ppk");
+    private static final List<String> TEMPLATE_SUFFIXES = List.of(".dist", ".example", ".sample", ".template");
+
+    /** Such a file is as often a public certificate, so its text decides. */
+    private static final List<String> PEM_SUFFIXES = List.of(".key", ".pem");
+
+    /** The header must end its line, also inside a JSON string, so that source code that parses keys does not match. */
+    private static final Pattern PRIVATE_KEY = Pattern.compile(
+            "PRIVATE KEY(?: BLOCK)?-----(?:[ \\t]*$|(?:\\\\r)?\\\\n\\w)|^PuTTY-User-Key-File-\\d|^AGE-SECRET-KEY-1",
+            Pattern.MULTILINE);
+
+    private static final int PROBE_BYTES = 16 * 1024;
+
+    /** Keeps the scan of a million unchanged small files from opening each. Files with a PEM suffix are always probed. */
+    static final int MAX_PROBED_FILES = 10_000;
+
+    private static final int READ_BY_GROUP_OR_OTHERS = 0b000_100_100;
+
+    private enum Verdict {
+        CREDENTIAL,
+        KEYLESS,
+        NOT_SEARCHED
+    }
+
+    private final Set<FileIdentity> keyless;
+    private PathSample credentials = PathSample.NONE;
+    private PathSample restricted = PathSample.NONE;
+    private int probedFiles;
+
+    public LikelySecrets() {
+        this(Set.of());
+    }
+
+    /** @param keyless files that need not be read, since an earlier search has found no key in them */
+    LikelySecrets(Set<FileIdentity> keyless) {
+        this.keyless = keyless;
+    }
+
+    /** The files that look like credentials by their name or content. */
+    public PathSample credentials() {
+        return credentials;
+    }
+
+    /** The other files and folders that fewer users may read than their parent folder. */
+    public PathSample restricted() {
+        return restricted;
+    }
+
+    /** Examines a file that is shared on its own. */
+    public void examine(Path file) {
+        try {
+            Path real = file.toRealPath();
+            examine(file.toString(), real, FileStatus.of(real), FileStatus.of(real.resolveSibling(".")));
+        } catch (IOException e) {
+            // A file that is gone or unreadable only loses its warning.
+        }
+    }
+
+    /** Returns whether the entry is a file whose text has been searched, and has no key. */
+    boolean examine(String path, Path location, FileStatus status, FileStatus parent) throws ScanException {
+        boolean isTighter = (parent.mode() & ~status.mode() & READ_BY_GROUP_OR_OTHERS) != 0;
+        if (status.kind() == FileStatus.Kind.FOLDER && isTighter && !path.equals("lost+found"))
+            restricted = restricted.plus(path + "/");
+        if (status.kind() != FileStatus.Kind.FILE || status.identity().sizeBytes() == 0) return false;
+        Verdict verdict = judge(path, location, status.identity());
+        if (verdict == Verdict.CREDENTIAL) credentials = credentials.plus(path);
+        else if (isTighter) restricted = restricted.plus(path);
+        return verdict == Verdict.KEYLESS;
+    }
+
+    private Verdict judge(String path, Path location, FileIdentity identity) throws ScanException {
+        String name = TreePaths.name(path);
+        if (NAMES.contains(name) || endsWithAny(name, KEY_STORE_SUFFIXES) || endsWithAny(path, PATHS))
+            return Verdict.CREDENTIAL;
+        if (name.startsWith(".env."))
+            return endsWithAny(name, TEMPLATE_SUFFIXES) ? Verdict.NOT_SEARCHED : Verdict.CREDENTIAL;
+        boolean isProbed = endsWithAny(name, PEM_SUFFIXES)
+                || (identity.sizeBytes() <= PROBE_BYTES && probedFiles++ < MAX_PROBED_FILES);
+        if (!isProbed) return Verdict.NOT_SEARCHED;
+        return !keyless.contains(identity) && holdsPrivateKey(location) ? Verdict.CREDENTIAL : Verdict.KEYLESS;
+    }
+
+    private static boolean endsWithAny(String text, List<String> suffixes) {
+        for (String suffix : suffixes) {
+            if (text.endsWith(suffix)) return true;
+        }
+        return false;
+    }
+
+    private static boolean holdsPrivateKey(Path file) throws ScanException {
+        try (InputStream in = Files.newInputStream(file)) {
+            String text = new String(in.readNBytes(PROBE_BYTES), StandardCharsets.ISO_8859_1);
+            return mentionsKey(text) && PRIVATE_KEY.matcher(text).find();
+        } catch (IOException e) {
+            throw ScanException.readFailed(file, e);
+        }
+    }
+
+    /** Many times faster than the pattern. {@code transfer.args} names this method, so that it is compiled early. */
+    private static boolean mentionsKey(String text) {
+        return text.contains("KEY") || text.contains("PuTTY");
+    }
+}

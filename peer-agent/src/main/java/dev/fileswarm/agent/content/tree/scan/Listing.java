@@ -1,0 +1,195 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.content.hash.MerkleTree;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.IndexWriter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeLimits;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The first pass of a scan. It writes a draft: an index with placeholders for the hashes. The draft fixes the body's layout,
+ * and lets links, names and limits be checked before any file is hashed.
+ */
+final class Listing implements FolderWalk.Visitor {
+    /** Valid for a content of any size, even an empty one. */
+    private static final Digest PLACEHOLDER = MerkleTree.emptyRoot();
+
+    private static final int READ_BY_ALL = 0444;
+
+    private final Source source;
+    private final ScanOptions options;
+    private final IndexWriter draft;
+    private final FileIdentityTable identities;
+    private final TimestampGuard timestamps = new TimestampGuard();
+    private final Map<LeftOutReason, PathSample> leftOut = new EnumMap<>(LeftOutReason.class);
+    private final LikelySecrets secrets;
+    private final BitSet keyless = new BitSet();
+    /** The folders that lead to the current entry, outermost first. */
+    private final List<FileStatus> parents = new ArrayList<>();
+
+    private int entryCount;
+    private int linkCount;
+    private int lastFileNumber;
+    private long totalPathBytes;
+
+    private Listing(
+            Source source,
+            ScanOptions options,
+            IndexWriter draft,
+            FileIdentityTable identities,
+            LikelySecrets secrets) {
+        this.source = source;
+        this.options = options;
+        this.draft = draft;
+        this.identities = identities;
+        this.secrets = secrets;
+    }
+
+    /** Lists the source into a draft, and records the identity of every file. */
+    static Listing write(
+            Source source, ScanOptions options, Path draftFile, FileIdentityTable identities, LikelySecrets secrets)
+            throws IOException, InterruptedException {
+        if (source.status().kind() == FileStatus.Kind.SPECIAL) {
+            throw ScanException.notShareable(source.root(), "it is a socket, a device or a pipe");
+        }
+        if (source.root().getFileName() != null && options.ownFiles().test(source.root())) {
+            throw ScanException.notShareable(source.root(), "it is one of Fileswarm's own files");
+        }
+        try (IndexWriter draft = new IndexWriter(draftFile, !source.isFolder())) {
+            Listing listing = new Listing(source, options, draft, identities, secrets);
+            if (source.isFolder()) {
+                listing.parents.add(source.status());
+                FolderWalk.walk(source, options, listing);
+            } else {
+                listing.parents.add(FileStatus.of(source.root().resolveSibling(".")));
+                listing.entry(source.name(), source.root(), source.status());
+            }
+            draft.finish(PLACEHOLDER);
+            return listing;
+        }
+    }
+
+    TimestampGuard timestamps() {
+        return timestamps;
+    }
+
+    /** See {@link dev.fileswarm.agent.content.tree.TreeMetadata#keyless}. */
+    BitSet keyless() {
+        return keyless;
+    }
+
+    /** Checks the links of the finished draft, and sums it up. */
+    ScanSummary review(TreeIndex index) throws ScanException {
+        List<TreeEntry.Link> outside =
+                linkCount == 0 ? List.of() : index.outsideLinks(ScanException.MAX_OTHER_LINKS + 2);
+        if (!outside.isEmpty() && options.links() != LinkPolicy.KEEP_OUTSIDE) {
+            TreeEntry.Link first = outside.getFirst();
+            throw ScanException.outsideLink(
+                    source.locate(first.path()),
+                    first.target(),
+                    outside.stream().skip(1).map(TreeEntry.Link::path).toList());
+        }
+        return new ScanSummary(
+                index.isSingleFile(),
+                index.fileCount(),
+                index.entryCount() - index.fileCount() - linkCount,
+                linkCount,
+                index.totalFileBytes(),
+                Collections.unmodifiableMap(leftOut),
+                secrets.credentials(),
+                secrets.restricted(),
+                index.collisions(/* byCase= */ true, /* byNormalization= */ true, PathSample.MAX_PATHS),
+                !outside.isEmpty());
+    }
+
+    @Override
+    public void entry(String path, Path location, FileStatus status) throws IOException {
+        if (++entryCount > TreeLimits.MAX_ENTRIES) {
+            throw ScanException.overLimit(source.root(), "it has more than " + TreeLimits.MAX_ENTRIES + " entries");
+        }
+        requireLength(TreePaths.name(path), "name", TreeLimits.MAX_NAME_BYTES, location);
+        countPathBytes(requireLength(path, "path", TreeLimits.MAX_PATH_BYTES, location));
+        switch (status.kind()) {
+            case FOLDER -> draft.addFolder(path);
+            case FILE -> addFile(path, location, status);
+            case LINK -> addLink(path, location);
+            case SPECIAL -> throw new IllegalArgumentException("a tree cannot hold " + location);
+        }
+        int depth = 1;
+        for (int at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1)) depth++;
+        parents.subList(depth, parents.size()).clear();
+        if (secrets.examine(path, location, status, parents.getLast())) keyless.set(lastFileNumber);
+        if (status.kind() == FileStatus.Kind.FOLDER) parents.add(status);
+    }
+
+    @Override
+    public void invalidName(String lossyPath, Path location) throws ScanException {
+        throw ScanException.invalidName(location, "name");
+    }
+
+    @Override
+    public void leftOut(String path, LeftOutReason reason) {
+        leftOut.put(reason, leftOut.getOrDefault(reason, PathSample.NONE).plus(path));
+    }
+
+    private void addFile(String path, Path location, FileStatus status) throws IOException {
+        // Saves a system call for most files. Hashing still reports one that an ACL denies.
+        boolean isReadableByAll = (status.mode() & READ_BY_ALL) == READ_BY_ALL;
+        if (!isReadableByAll && !Files.isReadable(location)) {
+            throw Files.notExists(location)
+                    ? ScanException.changed(location)
+                    : ScanException.unreadable(location, "permission denied");
+        }
+        long sizeBytes = status.identity().sizeBytes();
+        if (sizeBytes > ChunkLayout.MAX_SIZE_BYTES - ChunkLayout.BLOCK_BYTES - draft.bodySizeBytes()) {
+            throw ScanException.overLimit(location, "the tree would exceed 8 PiB");
+        }
+        lastFileNumber = draft.addFile(path, status.isExecutable(), sizeBytes, PLACEHOLDER);
+        identities.put(lastFileNumber, status.identity());
+        timestamps.note(status.identity());
+    }
+
+    private void addLink(String path, Path location) throws IOException {
+        Path target;
+        try {
+            target = Files.readSymbolicLink(location);
+        } catch (IOException e) {
+            throw ScanException.readFailed(location, e);
+        }
+        if (!FolderWalk.isValidText(target)) throw ScanException.invalidName(location, "target");
+        countPathBytes(requireLength(target.toString(), "target", TreeLimits.MAX_PATH_BYTES, location));
+        draft.addLink(path, target.toString());
+        linkCount++;
+    }
+
+    private void countPathBytes(int bytes) throws ScanException {
+        totalPathBytes += bytes;
+        if (totalPathBytes > TreeLimits.MAX_TOTAL_PATH_BYTES) {
+            throw ScanException.overLimit(
+                    source.root(), "its paths have more than " + TreeLimits.MAX_TOTAL_PATH_BYTES + " bytes together");
+        }
+    }
+
+    private static int requireLength(String text, String part, int maxBytes, Path location) throws ScanException {
+        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > maxBytes) {
+            throw ScanException.overLimit(location, "its " + part + " is longer than " + maxBytes + " bytes");
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.Segment;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The metadata of an earlier scan, as a cache of the hashes of unchanged segments. */
+final class PreviousScan implements Closeable {
+    private static final Logger log = LoggerFactory.getLogger(PreviousScan.class);
+
+    private final TreeIndex index;
+    private final BlockHashFile blockHashes;
+    private final FileIdentityTable identities;
+    private final BitSet keyless;
+    private final Iterator<Segment> segments;
+    private @Nullable Segment current;
+
+    private PreviousScan(TreeIndex index, BlockHashFile blockHashes, FileIdentityTable identities, BitSet keyless) {
+        this.index = index;
+        this.blockHashes = blockHashes;
+        this.identities = identities;
+        this.keyless = keyless;
+        this.segments = index.segments().iterator();
+    }
+
+    /** Returns null if the metadata is missing or damaged, which only costs reading everything. */
+    static @Nullable PreviousScan open(TreeMetadata metadata) throws IOException {
+        TreeIndex index = null;
+        BlockHashFile blockHashes = null;
+        try {
+            index = TreeIndex.open(metadata.index());
+            blockHashes = BlockHashFile.openReadOnly(metadata.blockHashes());
+            if (!blockHashes
+                    .bodyRoot(index.body().sizeBytes())
+                    .equals(index.body().root())) {
+                throw new IOException("its block hashes do not match its index");
+            }
+            BitSet keyless = Files.exists(metadata.keyless())
+                    ? BitSet.valueOf(Files.readAllBytes(metadata.keyless()))
+                    : new BitSet();
+            return new PreviousScan(index, blockHashes, FileIdentityTable.openReadOnly(metadata.identities()), keyless);
+        } catch (IOException e) {
+            log.info("reading all files, since the scan in {} is unusable: {}", metadata.folder(), e.toString());
+            if (index != null) index.close();
+            if (blockHashes != null) blockHashes.close();
+            return null;
+        }
+    }
+
+    BlockHashFile blockHashes() {
+        return blockHashes;
+    }
+
+    /** The files in which that scan found no private key. */
+    Set<FileIdentity> keylessFiles() throws IOException {
+        Set<FileIdentity> files = new HashSet<>();
+        for (int number : keyless.stream().limit(LikelySecrets.MAX_PROBED_FILES).toArray())
+            identities.get(number).ifPresent(files::add);
+        return files;
+    }
+
+    /** The earlier segment with the same files, all unchanged. Segments must be asked for in order, by one thread at a time. */
+    Optional<Segment> findUnchanged(Segment segment, SourceFiles files) throws IOException {
+        String firstPath = segment.files().getFirst().path();
+        while (segments.hasNext() && (current == null || startsBefore(current, firstPath))) current = segments.next();
+        Segment earlier = current;
+        if (earlier == null || earlier.files().size() != segment.files().size()) return Optional.empty();
+        for (int at = 0; at < segment.files().size(); at++) {
+            if (!isUnchanged(earlier.files().get(at), segment.files().get(at), files)) return Optional.empty();
+        }
+        return Optional.of(earlier);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (index;
+                blockHashes) {
+            identities.close();
+        }
+    }
+
+    private boolean isUnchanged(TreeEntry.File earlier, TreeEntry.File file, SourceFiles files) throws IOException {
+        if (!earlier.path().equals(file.path()) || earlier.sizeBytes() != file.sizeBytes()) return false;
+        Optional<FileIdentity> identity = identities.get(earlier.number());
+        return identity.isPresent() && identity.equals(files.listedIdentity(file));
+    }
+
+    private static boolean startsBefore(Segment segment, String path) {
+        return TreePaths.compare(segment.files().getFirst().path(), path) < 0;
+    }
+}

@@ -1,0 +1,44 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.tree.GlobList;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The choices of a push.
+ *
+ * @param excludes patterns that take precedence over ignore files
+ * @param rehash whether to read files even though they look unchanged
+ * @param ownFiles recognizes Fileswarm's own files and folders by their absolute paths
+ */
+public record ScanOptions(GlobList excludes, LinkPolicy links, boolean rehash, Predicate<Path> ownFiles) {
+    public static final ScanOptions DEFAULT =
+            new ScanOptions(GlobList.of(List.of()), LinkPolicy.INSIDE_ONLY, /* rehash= */ false, _ -> false);
+
+    /**
+     * Replaces the exclude patterns.
+     *
+     * @throws IllegalArgumentException naming the pattern and the reason, if one is malformed
+     */
+    public ScanOptions withExcludes(List<String> patterns) {
+        return new ScanOptions(GlobList.of(patterns), links, rehash, ownFiles);
+    }
+
+    public ScanOptions withLinks(LinkPolicy links) {
+        return new ScanOptions(excludes, links, rehash, ownFiles);
+    }
+
+    public ScanOptions withRehash(boolean rehash) {
+        return new ScanOptions(excludes, links, rehash, ownFiles);
+    }
+
+    public ScanOptions withOwnFiles(Predicate<Path> ownFiles) {
+        return new ScanOptions(excludes, links, rehash, ownFiles);
+    }
+
+    LinkOption[] linkOptions() {
+        return links == LinkPolicy.FOLLOW ? new LinkOption[0] : new LinkOption[] {LinkOption.NOFOLLOW_LINKS};
+    }
+}

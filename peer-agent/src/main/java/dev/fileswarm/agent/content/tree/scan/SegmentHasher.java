@@ -1,0 +1,121 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import static dev.fileswarm.agent.base.model.ChunkLayout.BLOCK_BYTES;
+
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.content.hash.BatchHasher;
+import dev.fileswarm.agent.content.hash.BlockHasher;
+import dev.fileswarm.agent.content.hash.Holes;
+import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.Segment;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/** Reads segments, and stores their block hashes and their files' roots. For one thread, with one file open at a time. */
+final class SegmentHasher {
+    private static final int BUFFER_BYTES = 16 * BLOCK_BYTES;
+
+    private final SourceFiles files;
+    private final BlockHashFile blockHashes;
+    private final BlockHashFile fileRoots;
+    private final BatchHasher fileHasher = new BatchHasher();
+
+    /** Bytes of the body that are not hashed yet, from a block border on. */
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+
+    /** The block of the body at which the buffer starts. */
+    private long nextBlock;
+
+    /** @param fileRoots receives the root of each file's id, by file number */
+    SegmentHasher(SourceFiles files, BlockHashFile blockHashes, BlockHashFile fileRoots) {
+        this.files = files;
+        this.blockHashes = blockHashes;
+        this.fileRoots = fileRoots;
+    }
+
+    /** Reads each file once and hashes it twice, since its own blocks are not aligned with the body's. */
+    void hashPack(Segment pack) throws IOException {
+        nextBlock = pack.firstBlock();
+        for (TreeEntry.File file : pack.files()) {
+            try (SourceFiles.OpenFile in = files.open(file)) {
+                fileHasher.add(
+                        (into, offset) -> {
+                            ByteBuffer bytes = into.slice();
+                            in.read(into, offset);
+                            append(bytes);
+                        },
+                        (int) file.sizeBytes());
+            }
+        }
+        storeRoots(pack, fileHasher.finish());
+        flush(pack.paddingBytes());
+    }
+
+    private void append(ByteBuffer bytes) throws IOException {
+        for (int done = 0; done < bytes.limit(); ) {
+            if (!buffer.hasRemaining()) flush(0);
+            int count = Math.min(buffer.remaining(), bytes.limit() - done);
+            buffer.put(bytes.slice(done, count));
+            done += count;
+        }
+    }
+
+    /** Stores the roots of a segment's files, with one write for each run of consecutive numbers. Empty files leave gaps. */
+    void storeRoots(Segment segment, List<Digest> roots) throws IOException {
+        ByteArrayOutputStream run = new ByteArrayOutputStream();
+        int firstNumber = segment.files().getFirst().number();
+        for (int at = 0; at < roots.size(); at++) {
+            int number = segment.files().get(at).number();
+            if (number != firstNumber + run.size() / Digest.BYTES) {
+                fileRoots.write(firstNumber, run.toByteArray());
+                run.reset();
+                firstNumber = number;
+            }
+            run.writeBytes(roots.get(at).toBytes());
+        }
+        fileRoots.write(firstNumber, run.toByteArray());
+    }
+
+    /** Hashes whole blocks of a large file, counted from the file's start. */
+    void hashBlocks(Segment large, Holes holes, long firstBlock, int count) throws IOException {
+        byte[] hashes = new byte[count * Digest.BYTES];
+        try (SourceFiles.OpenFile in = files.open(large.files().getFirst());
+                BlockHasher hasher = BlockHasher.borrow()) {
+            hasher.hash(holes.addTo(in), firstBlock * BLOCK_BYTES, (long) count * BLOCK_BYTES, hashes);
+        }
+        blockHashes.write(large.firstBlock() + firstBlock, hashes);
+    }
+
+    /** Completes a large file whose whole blocks are hashed, and returns the number of bytes read for that. */
+    int hashTail(Segment large) throws IOException {
+        TreeEntry.File file = large.files().getFirst();
+        byte[] tail = new byte[(int) (file.sizeBytes() % BLOCK_BYTES)];
+        try (SourceFiles.OpenFile in = files.open(file)) {
+            in.read(ByteBuffer.wrap(tail), file.sizeBytes() - tail.length);
+        }
+        files.requireUnchanged(file);
+        buffer.put(tail);
+        nextBlock = large.firstBlock() + file.sizeBytes() / BLOCK_BYTES;
+        flush(large.paddingBytes());
+        fileRoots.write(file.number(), blockHashes.fileRoot(file, tail).toBytes());
+        return tail.length;
+    }
+
+    /** Pads the buffer, stores its block hashes and empties it. */
+    private void flush(int paddingBytes) throws IOException {
+        int length = buffer.position() + paddingBytes;
+        Arrays.fill(buffer.array(), buffer.position(), length, (byte) 0);
+        int blocks = Math.ceilDiv(length, BLOCK_BYTES);
+        byte[] hashes = new byte[blocks * Digest.BYTES];
+        try (BlockHasher hasher = BlockHasher.borrow()) {
+            hasher.hash(buffer.position(0).limit(length), hashes, 0);
+        }
+        blockHashes.write(nextBlock, hashes);
+        buffer.clear();
+        nextBlock += blocks;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.tree.FileStatus;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/**
+ * The folder or the single file that the user named.
+ *
+ * @param root its real path
+ * @param name its name as given, which for a link is not that of the root
+ */
+record Source(Path root, String name, FileStatus status) {
+    static Source resolve(Path given) throws ScanException {
+        try {
+            Path root = given.toRealPath();
+            Path name = given.getFileName();
+            return new Source(root, name == null ? "" : name.toString(), FileStatus.of(root));
+        } catch (NoSuchFileException e) {
+            throw ScanException.notFound(given);
+        } catch (IOException e) {
+            throw ScanException.readFailed(given, e);
+        }
+    }
+
+    boolean isFolder() {
+        return status.kind() == FileStatus.Kind.FOLDER;
+    }
+
+    /** Where the entry with this path lies. */
+    Path locate(String path) {
+        return isFolder() ? root.resolve(path) : root;
+    }
+}

@@ -1,0 +1,101 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.hash.BlockReader;
+import dev.fileswarm.agent.content.hash.Holes;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Reads the listed files of a source, and reports each failure as a {@link ScanException}. Thread-safe.
+ *
+ * <p>Links are followed. A file that was replaced by one after the listing has another identity.
+ */
+final class SourceFiles {
+    private final Source source;
+    private final FileIdentityTable identities;
+
+    SourceFiles(Source source, FileIdentityTable identities) {
+        this.source = source;
+        this.identities = identities;
+    }
+
+    /** The identity that the file had when it was listed. */
+    Optional<FileIdentity> listedIdentity(TreeEntry.File file) throws IOException {
+        return identities.get(file.number());
+    }
+
+    void requireUnchanged(TreeEntry.File file) throws IOException {
+        requireListed(file, currentIdentity(file));
+    }
+
+    FileIdentity currentIdentity(TreeEntry.File file) throws ScanException {
+        Path location = source.locate(file.path());
+        try {
+            return FileIdentity.of(location);
+        } catch (IOException e) {
+            throw ScanException.readFailed(location, e);
+        }
+    }
+
+    void requireListed(TreeEntry.File file, FileIdentity identity) throws IOException {
+        if (!listedIdentity(file).equals(Optional.of(identity)))
+            throw ScanException.changed(source.locate(file.path()));
+    }
+
+    Holes holesOf(TreeEntry.File file) {
+        return Holes.of(source.locate(file.path()), file.sizeBytes());
+    }
+
+    OpenFile open(TreeEntry.File file) throws ScanException {
+        Path location = source.locate(file.path());
+        try {
+            return new OpenFile(file, location, FileChannel.open(location));
+        } catch (IOException e) {
+            throw ScanException.readFailed(location, e);
+        }
+    }
+
+    /** One file, read by its own offsets. */
+    final class OpenFile implements BlockReader, Closeable {
+        private final TreeEntry.File file;
+        private final Path location;
+        private final FileChannel channel;
+
+        private OpenFile(TreeEntry.File file, Path location, FileChannel channel) {
+            this.file = file;
+            this.location = location;
+            this.channel = channel;
+        }
+
+        @Override
+        public void read(ByteBuffer into, long offset) throws IOException {
+            long bufferOffset = offset - into.position();
+            while (into.hasRemaining()) {
+                if (readSome(into, bufferOffset + into.position()) < 0) {
+                    requireUnchanged(file);
+                    throw ScanException.unreadable(location, "it is shorter than its size says, as files in /sys are");
+                }
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            channel.close();
+        }
+
+        private int readSome(ByteBuffer into, long offset) throws ScanException {
+            try {
+                return channel.read(into, offset);
+            } catch (IOException e) {
+                throw ScanException.readFailed(location, e);
+            }
+        }
+    }
+}

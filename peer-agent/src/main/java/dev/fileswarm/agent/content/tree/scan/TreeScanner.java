@@ -1,0 +1,159 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.ParallelMap;
+import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.IndexWriter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a tree of a folder or of one file, in three passes that keep their state on disk: {@link Listing} writes a draft of the
+ * index, {@link BodyHashing} reads the files, and the last pass writes the index while checking that no file has changed.
+ */
+public final class TreeScanner {
+    private final Source source;
+    private final ScanOptions options;
+    private final TreeMetadata into;
+    private final Path draftFile;
+    private final Path fileRootsFile;
+
+    private TreeScanner(Source source, ScanOptions options, TreeMetadata into) throws IOException {
+        Path metadataFolder = Files.createDirectories(into.folder()).toRealPath();
+        this.source = source;
+        this.options = options.withOwnFiles(options.ownFiles().or(metadataFolder::equals));
+        this.into = into;
+        this.draftFile = metadataFolder.resolve("index.draft");
+        this.fileRootsFile = metadataFolder.resolve("file-roots.draft");
+    }
+
+    /**
+     * Scans the source, and writes and syncs its metadata. A failed scan leaves no file in {@code into}.
+     *
+     * @param previous an earlier scan in another folder, whose unchanged segments are not read again
+     * @throws ScanException if the source is at fault
+     */
+    public static ScanResult scan(
+            Path source, ScanOptions options, TreeMetadata into, @Nullable TreeMetadata previous, HashProgress progress)
+            throws IOException, InterruptedException {
+        if (into.equals(previous)) throw new IllegalArgumentException("a scan cannot overwrite the one it builds on");
+        TreeScanner scanner = new TreeScanner(Source.resolve(source), options, into);
+        scanner.deleteDrafts();
+        scanner.deleteMetadata();
+        boolean isComplete = false;
+        try (PreviousScan cache = previous == null || options.rehash() ? null : PreviousScan.open(previous)) {
+            ScanResult result = scanner.scan(cache, progress);
+            isComplete = true;
+            return result;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } finally {
+            scanner.deleteDrafts();
+            if (!isComplete) scanner.deleteMetadata();
+        }
+    }
+
+    /**
+     * Lists what {@link #scan} would take, in index order, and fails where its listing would. Hashes nothing.
+     *
+     * @throws ScanException if the source is at fault
+     */
+    public static ScanSummary dryRun(Path source, ScanOptions options, Consumer<ListedEntry> entries)
+            throws IOException, InterruptedException {
+        Source resolved = Source.resolve(source);
+        TreeMetadata scratch = new TreeMetadata(Files.createTempDirectory("fileswarm-dry-run"));
+        TreeScanner scanner = new TreeScanner(resolved, options, scratch);
+        try {
+            return scanner.list(entries);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } finally {
+            scanner.deleteDrafts();
+            scanner.deleteMetadata();
+            Files.delete(scratch.folder());
+        }
+    }
+
+    private ScanSummary list(Consumer<ListedEntry> entries) throws IOException, InterruptedException {
+        try (FileIdentityTable identities = FileIdentityTable.open(into.identities())) {
+            Listing listing = Listing.write(source, options, draftFile, identities, new LikelySecrets());
+            try (TreeIndex draft = TreeIndex.open(draftFile)) {
+                ScanSummary summary = listing.review(draft);
+                for (TreeEntry entry : draft.entries()) entries.accept(ListedEntry.of(entry));
+                return summary;
+            }
+        }
+    }
+
+    private ScanResult scan(@Nullable PreviousScan previous, HashProgress progress)
+            throws IOException, InterruptedException {
+        try (FileIdentityTable identities = FileIdentityTable.open(into.identities());
+                BlockHashFile blockHashes = BlockHashFile.open(into.blockHashes());
+                BlockHashFile fileRoots = BlockHashFile.open(fileRootsFile)) {
+            LikelySecrets secrets = new LikelySecrets(previous == null ? Set.of() : previous.keylessFiles());
+            Listing listing = Listing.write(source, options, draftFile, identities, secrets);
+            Files.write(into.keyless(), listing.keyless().toByteArray());
+            try (TreeIndex draft = TreeIndex.open(draftFile)) {
+                ScanSummary summary = listing.review(draft);
+                Thread.sleep(listing.timestamps().delay(Instant.now()));
+                SourceFiles files = new SourceFiles(source, identities);
+                long bytesRead = new BodyHashing(draft, files, blockHashes, fileRoots, previous, progress).run();
+                Digest bodyRoot = blockHashes.bodyRoot(draft.body().sizeBytes());
+                identities.sync();
+                blockHashes.sync();
+                writeIndex(draft, files, fileRoots, bodyRoot);
+                ContentId body = new ContentId(bodyRoot, draft.body().layout());
+                return new ScanResult(TreeId.of(into.index()), body, bytesRead, summary);
+            }
+        }
+    }
+
+    private void writeIndex(TreeIndex draft, SourceFiles files, BlockHashFile fileRoots, Digest bodyRoot)
+            throws IOException, InterruptedException {
+        try (IndexWriter index = new IndexWriter(into.index(), draft.isSingleFile())) {
+            BlockHashFile.Cursor roots = fileRoots.cursor();
+            ParallelMap.Mapper<TreeEntry, Optional<FileIdentity>> identityOf = entry ->
+                    entry instanceof TreeEntry.File file ? Optional.of(files.currentIdentity(file)) : Optional.empty();
+            ParallelMap.run(draft.entries(), identityOf, (entry, identity) -> {
+                if (Thread.interrupted()) throw new InterruptedException("writing " + into.index());
+                switch (entry) {
+                    case TreeEntry.Folder folder -> index.addFolder(folder.path());
+                    case TreeEntry.Link link -> index.addLink(link.path(), link.target());
+                    case TreeEntry.File file -> {
+                        files.requireListed(file, identity.orElseThrow());
+                        index.addFile(file.path(), file.isExecutable(), file.sizeBytes(), roots.next());
+                    }
+                }
+            });
+            index.finish(bodyRoot);
+            index.sync();
+        }
+    }
+
+    private void deleteDrafts() throws IOException {
+        Files.deleteIfExists(draftFile);
+        Files.deleteIfExists(fileRootsFile);
+    }
+
+    private void deleteMetadata() throws IOException {
+        Files.deleteIfExists(into.index());
+        Files.deleteIfExists(into.blockHashes());
+        Files.deleteIfExists(into.identities());
+        Files.deleteIfExists(into.keyless());
+    }
+}

@@ -1,0 +1,93 @@
+package dev.fileswarm.agent.content.tree.staging;
+
+import dev.fileswarm.agent.content.hash.ParallelMap;
+import dev.fileswarm.agent.content.store.Placement;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Optional;
+
+/** The files that a new copy of a tree shares with the copy of another version, as hard links. */
+public final class LinkPlan {
+    private final Path base;
+    private final KeptFiles kept;
+
+    /** By file number: the mtime with which a kept file was found unchanged. */
+    private final long[] modifiedNanos;
+
+    private LinkPlan(Path base, KeptFiles kept, int fileCount) {
+        this.modifiedNanos = new long[fileCount];
+        this.base = base;
+        this.kept = kept;
+    }
+
+    /**
+     * Selects the files that have the same path, content and mode in both versions, and have not changed in the base.
+     *
+     * @param base the root of the other copy, which is of the same kind: a folder or a single file
+     */
+    public static LinkPlan make(TreeIndex index, Path base, FormerVersion former) throws IOException {
+        LinkPlan plan = new LinkPlan(base, new KeptFiles(index, base, former), index.fileCount());
+        ParallelMap.<EntryPair, Optional<FileStatus>, IOException>run(
+                EntryPair.of(former.index().entries(), index.entries()),
+                pair -> pair.isUnchanged()
+                        ? FileStatus.find(BodyRange.locate(index, base, pair.any()))
+                        : Optional.empty(),
+                (pair, status) -> {
+                    if (status.isPresent()) plan.keepIfRecorded(pair, status.get(), former);
+                });
+        return plan;
+    }
+
+    private void keepIfRecorded(EntryPair pair, FileStatus status, FormerVersion former) throws IOException {
+        if (pair.former() instanceof TreeEntry.File before
+                && pair.next() instanceof TreeEntry.File after
+                && status.isExecutable() == before.isExecutable()
+                && former.identities().matches(before.number(), status.identity())) {
+            kept.add(after, before);
+            modifiedNanos[after.number()] = status.identity().modifiedNanos();
+        }
+    }
+
+    public KeptFiles kept() {
+        return kept;
+    }
+
+    public UntouchedFiles untouched() {
+        return new UntouchedFiles(kept.numbers(), new BitSet(), base);
+    }
+
+    /** Links the kept files into a staged tree whose folders exist. The result notices a change since the plan was made. */
+    KeptData apply(TreeIndex index, StagingFolder staging) throws IOException {
+        Path content = staging.content();
+        long[] stagedNanos = new long[modifiedNanos.length];
+        ParallelMap.run(
+                index.files(kept.numbers()::get),
+                file -> {
+                    Path staged = BodyRange.locate(index, content, file);
+                    if (staging.isResumed()) Files.deleteIfExists(staged);
+                    return linkOrCopy(BodyRange.locate(index, base, file), staged, modifiedNanos[file.number()]);
+                },
+                (file, nanos) -> stagedNanos[file.number()] = nanos);
+        return KeptData.linked(stagedNanos);
+    }
+
+    /** Copies where the file system refuses a link. Returns the mtime that the staged file must have. */
+    private static long linkOrCopy(Path source, Path staged, long sourceNanos) throws IOException {
+        if (Placement.tryLink(staged, source)) return sourceNanos;
+        Files.copy(source, staged, LinkOption.NOFOLLOW_LINKS);
+        if (FileIdentity.of(source, LinkOption.NOFOLLOW_LINKS).modifiedNanos() != sourceNanos)
+            throw KeptData.changed(source);
+        SteadyFile.sync(staged);
+        return FileIdentity.of(staged, LinkOption.NOFOLLOW_LINKS).modifiedNanos();
+    }
+}

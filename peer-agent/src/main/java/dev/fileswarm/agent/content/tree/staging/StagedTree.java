@@ -1,0 +1,274 @@
+package dev.fileswarm.agent.content.tree.staging;
+
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.ParallelMap;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.PartData;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.BodyCheck;
+import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.SymbolicLinks;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of a tree while it is downloaded: the bytes go straight into the tree's files in a {@link StagingFolder}.
+ * Nothing is synced before the end, so a later run verifies what it finds. Thread-safe.
+ */
+public final class StagedTree implements PartData {
+    private final StagingFolder staging;
+    private final FileStatus stagingStatus;
+    private final TreeSelection selection;
+    private final Path target;
+    private final UntouchedFiles untouched;
+
+    /** The files that the target will have as the tree has them: the kept and the written. */
+    private final PathFilter needed;
+
+    private final PathFilter written;
+    private final TreeIndex index;
+    private final BlockHashFile blockHashes;
+    private final StagedBody body;
+
+    // Set by complete() for finish().
+    private volatile @Nullable UpdatePlan plan;
+    private volatile @Nullable Umask umask;
+    private volatile DiskSync earlySync = DiskSync.NOT_STARTED;
+
+    private final String mark = UUID.randomUUID().toString();
+
+    private StagedTree(
+            StagingFolder staging,
+            Path target,
+            TreeSelection selection,
+            UntouchedFiles untouched,
+            KeptData keptData,
+            TreeIndex index)
+            throws IOException {
+        this.staging = staging;
+        this.stagingStatus = FileStatus.of(staging.path(), LinkOption.NOFOLLOW_LINKS);
+        this.selection = selection;
+        this.target = target;
+        this.untouched = untouched;
+        this.needed = untouched.needed(selection.filter());
+        this.written = untouched.written(selection.filter());
+        this.index = index;
+        this.body = new StagedBody(staging, target, index, selection.filter(), untouched, keptData);
+        this.blockHashes = BlockHashFile.open(staging.metadata().blockHashes());
+    }
+
+    /**
+     * Opens or creates a staging folder, and fails if its file system cannot hold the selection.
+     *
+     * @param planned null to go on with what the staging folder has recorded
+     * @param links null unless the planned files are to be linked from another version
+     * @param heartbeat called before and during the work on what an earlier run left; may throw to cancel
+     */
+    public static StagedTree open(
+            Path path,
+            Path target,
+            Path indexFile,
+            TreeSelection selection,
+            @Nullable UntouchedFiles planned,
+            @Nullable LinkPlan links,
+            Runnable heartbeat)
+            throws IOException {
+        StagingFolder staging = StagingFolder.open(path);
+        if (staging.isResumed()) heartbeat.run();
+        TreeIndex index = TreeIndex.open(indexFile);
+        try {
+            UntouchedFiles untouched = planned == null ? UntouchedFiles.load(staging.untouched()) : planned;
+            PathFilter written = untouched.written(selection.filter());
+            Preflight.check(index, written, staging);
+            staging.prepare(index, selection, written, heartbeat);
+            KeptData linked = links == null ? null : links.apply(index, staging);
+            untouched.save(staging.untouched());
+            KeptData keptData = linked == null ? KeptData.of(index, untouched, staging) : linked;
+            return new StagedTree(staging, target, selection, untouched, keptData, index);
+        } catch (IOException | RuntimeException e) {
+            index.close();
+            throw e;
+        }
+    }
+
+    public TreeSelection selection() {
+        return selection;
+    }
+
+    public UntouchedFiles untouched() {
+        return untouched;
+    }
+
+    /** The block hashes and identities, from {@link #finish} until {@link #close}. It has no index. */
+    public TreeMetadata metadata() {
+        return staging.metadata();
+    }
+
+    @Override
+    public void write(ByteBuffer data, long offset) throws IOException {
+        body.write(data, offset);
+    }
+
+    @Override
+    public void read(ByteBuffer into, long offset) throws IOException {
+        body.read(into, offset);
+    }
+
+    @Override
+    public boolean reserveHole(long offset, long lengthBytes) throws IOException {
+        return body.reserveHole(offset, lengthBytes);
+    }
+
+    /** Without recorded hashes, {@link #complete} reads the chunk back, and so finds a kept file that disagrees with it. */
+    @Override
+    public void verified(ChunkIndex chunk, byte[] hashes) throws IOException {
+        if (!body.hasDropped(chunk)) blockHashes.write(BlockHashRepair.firstBlock(index.body(), chunk), hashes);
+    }
+
+    /** Differs for each opening, since nothing is known about files that were not synced. */
+    @Override
+    public String mark() {
+        return mark;
+    }
+
+    @Override
+    public void force() {}
+
+    @Override
+    public boolean isInPlace() {
+        try {
+            return FileStatus.of(staging.path(), LinkOption.NOFOLLOW_LINKS).isSameFile(stagingStatus);
+        } catch (IOException e) {
+            return !(e instanceof NoSuchFileException);
+        }
+    }
+
+    /**
+     * Proves that the index describes the verified chunks truthfully, then adds the empty files and the links.
+     *
+     * @param update how {@link #finish} is to change the target; null if it creates the target
+     * @param mask for new files and folders; null to leave them to this process's umask
+     * @throws InvalidIndexException if a file id of the index disagrees with the body
+     */
+    public void complete(Manifest manifest, @Nullable UpdatePlan update, @Nullable Umask mask, HashProgress progress)
+            throws IOException, InterruptedException {
+        plan = update;
+        umask = mask;
+        earlySync = DiskSync.start(staging.content(), index);
+        ChunkSet chunks = needed.chunksOf(index);
+        if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
+        try {
+            BodyCheck.verify(index, staging.content(), blockHashes, written, progress);
+        } catch (InvalidIndexException e) {
+            // The index is at fault only if the files still are what arrived.
+            throw BlockHashRepair.rehash(blockHashes, manifest, chunks, this::read, progress) ? e : changed();
+        }
+        if (mask != null && !index.isSingleFile()) mask.applyToFolder(staging.content());
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
+            ParallelMap.run(written.entriesOf(index), entry -> completeEntry(entry, mask), (entry, identity) -> {
+                if (entry instanceof TreeEntry.File file) identities.put(file.number(), identity.orElseThrow());
+            });
+            if (untouched.base() != null) body.recordLinkedFiles(identities);
+        }
+    }
+
+    /** Returns the identity if the entry is a file. */
+    private Optional<FileIdentity> completeEntry(TreeEntry entry, @Nullable Umask mask) throws IOException {
+        Path staged = BodyRange.locate(index, staging.content(), entry);
+        if (entry instanceof TreeEntry.File file) return Optional.of(completeFile(staged, file, mask));
+        if (entry instanceof TreeEntry.Link link) {
+            Files.deleteIfExists(staged); // from a run that ended just before the rename
+            SymbolicLinks.create(staged, link.target());
+        } else if (mask != null) {
+            mask.applyToFolder(staged);
+        }
+        return Optional.empty();
+    }
+
+    private FileIdentity completeFile(Path staged, TreeEntry.File file, @Nullable Umask mask) throws IOException {
+        if (file.sizeBytes() == 0) StagedFiles.resize(staged, file);
+        FileStatus status = FileStatus.of(staged, LinkOption.NOFOLLOW_LINKS);
+        if (mask != null && !mask.isAppliedTo(status.mode(), file.isExecutable())) {
+            mask.applyToFile(staged, file.isExecutable());
+            status = FileStatus.of(staged, LinkOption.NOFOLLOW_LINKS);
+        }
+        if (status.identity().sizeBytes() != file.sizeBytes()) throw changed();
+        return status.identity();
+    }
+
+    private StoreException changed() {
+        if (!untouched.kept().isEmpty()) return KeptData.changed(target);
+        return new StoreException(
+                StoreException.Kind.DISK_FAILED,
+                staging.path(),
+                "a file in " + staging.path() + " has changed since it was verified",
+                "repeat the command to fetch the changed part again");
+    }
+
+    /** Call {@link #complete} first. */
+    @Override
+    public void finish(Path finalPath, boolean replace) throws IOException {
+        earlySync.finish(staging.content(), index, written);
+        UpdatePlan update = plan;
+        body.moveToTarget(() -> {
+            if (update == null) TreePlacement.create(index, staging, target, replace);
+            else apply(update);
+        });
+        if (update != null || index.isSingleFile()) updateChangeTimes();
+    }
+
+    private void apply(UpdatePlan update) throws IOException {
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
+            update.requireCurrent(identities);
+        }
+        TreePlacement.update(index, update, staging, umask);
+        DiskSync.sync(target, index, written);
+        Folders.deleteRecursively(staging.content());
+    }
+
+    /** Moving a file changes its ctime. A file that has changed in any other way keeps its old identity, and is suspect. */
+    private void updateChangeTimes() throws IOException {
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
+            for (TreeEntry.File file : index.files()) {
+                Path path = BodyRange.locate(index, target, file);
+                if (!needed.selects(file) || !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) continue;
+                FileIdentity now = FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS);
+                boolean wasOnlyMoved = identities
+                        .get(file.number())
+                        .map(old ->
+                                new FileIdentity(old.sizeBytes(), old.modifiedNanos(), now.changedNanos(), old.inode()))
+                        .equals(Optional.of(now));
+                if (wasOnlyMoved) identities.put(file.number(), now);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        body.whileIdle(() -> {
+            index.close();
+            blockHashes.close();
+            if (body.isAtTarget()) Folders.deleteRecursively(staging.path());
+        });
+    }
+}

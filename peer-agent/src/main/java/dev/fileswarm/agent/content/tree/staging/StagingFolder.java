@@ -1,0 +1,162 @@
+package dev.fileswarm.agent.content.tree.staging;
+
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.Permissions;
+import dev.fileswarm.agent.content.store.Placement;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The folder {@code .NAME.ID8.tree.part} beside the target or inside it, which only its owner can enter. It holds:
+ *
+ * <pre>
+ * selection      the tree id on the first line, then a line for each pattern
+ * untouched      the files that stay as they are in the target, or are linked from another version
+ * content        the selected files and folders; links are added last
+ * block-hashes   the hashes of the body's blocks, as far as they were computed on arrival
+ * identities     those of the files once they are complete
+ * spill          bytes of the fetched chunks that belong to no selected file, at their body offset (sparse)
+ * </pre>
+ *
+ * @param isResumed whether an earlier run left the folder
+ */
+record StagingFolder(Path path, boolean isResumed) {
+    private static final int HEARTBEAT_ENTRIES = 4096;
+    private static final FileAttribute<?> OWNER_ONLY = Permissions.attribute(0700);
+
+    /** Creates the folder, or accepts the one that an earlier run of this user left. */
+    static StagingFolder open(Path path) throws IOException {
+        try {
+            return new StagingFolder(Files.createDirectory(path, OWNER_ONLY), /* isResumed= */ false);
+        } catch (FileAlreadyExistsException e) {
+            requireOwnFolder(path);
+            return new StagingFolder(path, /* isResumed= */ true);
+        }
+    }
+
+    /** In a folder that others can write to, another user could have prepared one that contains links. */
+    private static void requireOwnFolder(Path path) throws IOException {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            Path probe = Files.createTempFile(path, "owner", null);
+            try {
+                if (Files.getOwner(probe).equals(Files.getOwner(path, LinkOption.NOFOLLOW_LINKS))) return;
+            } finally {
+                Files.delete(probe);
+            }
+        }
+        throw new StoreException(
+                StoreException.Kind.NOT_PLAIN_FILE,
+                path,
+                "cannot stage the download in " + path + ": it is not a folder that belongs to this user",
+                "remove it, or choose another name (-o NAME) or folder (--into DIR)");
+    }
+
+    /** The folder that holds the staging folder: the target or its parent. */
+    Path parent() {
+        return Objects.requireNonNull(path.getParent());
+    }
+
+    Path content() {
+        return path.resolve("content");
+    }
+
+    TreeMetadata metadata() {
+        return new TreeMetadata(path);
+    }
+
+    Path untouched() {
+        return path.resolve("untouched");
+    }
+
+    Path spill() {
+        return path.resolve("spill");
+    }
+
+    /** A name that is free for temporary use. */
+    Path scratch() throws IOException {
+        Path scratch = path.resolve("scratch");
+        Folders.deleteRecursively(scratch);
+        return scratch;
+    }
+
+    /**
+     * Makes {@link #content} fit the selection, and creates its folders. If an earlier run has left files of the same tree,
+     * those that are still selected are kept, and every selected file gets its final size so that it can be verified.
+     *
+     * @param written the selected files that the target does not keep
+     * @param heartbeat called now and then while files of an earlier run are looked at; may throw to cancel
+     */
+    void prepare(TreeIndex index, TreeSelection selection, PathFilter written, Runnable heartbeat) throws IOException {
+        Path selectionFile = path.resolve("selection");
+        String wanted = describe(selection);
+        String found = Files.exists(selectionFile)
+                ? new String(Files.readAllBytes(selectionFile), StandardCharsets.UTF_8)
+                : "";
+        if (!found.equals(wanted)) {
+            if (found.startsWith(selection.id() + "\n")) deleteUnselected(index, selection.filter());
+            else Folders.deleteRecursively(content());
+            PrivateFiles.write(selectionFile, wanted);
+        }
+        if (!index.isSingleFile()) createFolder(content());
+        int count = 0;
+        for (TreeEntry entry : written.entriesOf(index)) {
+            if (isResumed && ++count % HEARTBEAT_ENTRIES == 0) heartbeat.run();
+            Path staged = BodyRange.locate(index, content(), entry);
+            if (entry instanceof TreeEntry.Folder) createFolder(staged);
+            if (entry instanceof TreeEntry.File file && isResumed) {
+                detach(staged);
+                StagedFiles.resize(staged, file);
+            }
+        }
+    }
+
+    /** Both sequences are in index order, and the selected entries are a subset of all. */
+    private void deleteUnselected(TreeIndex index, PathFilter filter) throws IOException {
+        Iterator<TreeEntry> selected = filter.entriesOf(index).iterator();
+        TreeEntry next = selected.hasNext() ? selected.next() : null;
+        for (TreeEntry entry : index.entries()) {
+            if (entry.equals(next)) next = selected.hasNext() ? selected.next() : null;
+            else Folders.deleteRecursively(BodyRange.locate(index, content(), entry));
+        }
+    }
+
+    /** An interrupted {@link TreePlacement} or an earlier {@link LinkPlan} leaves files that may be read-only or have other names, which must not be written through. */
+    private void detach(Path staged) throws IOException {
+        if (!Files.exists(staged, LinkOption.NOFOLLOW_LINKS)) return;
+        if ((int) Files.getAttribute(staged, "unix:nlink", LinkOption.NOFOLLOW_LINKS) > 1)
+            Placement.replacing(Files.copy(staged, scratch()), staged);
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(staged, LinkOption.NOFOLLOW_LINKS);
+        if (permissions.add(PosixFilePermission.OWNER_WRITE)) Files.setPosixFilePermissions(staged, permissions);
+    }
+
+    private static String describe(TreeSelection selection) {
+        StringBuilder text = new StringBuilder().append(selection.id()).append('\n');
+        selection.include().forEach(pattern -> text.append("+ ").append(pattern).append('\n'));
+        selection.exclude().forEach(pattern -> text.append("- ").append(pattern).append('\n'));
+        return text.toString();
+    }
+
+    private static void createFolder(Path folder) throws IOException {
+        try {
+            Files.createDirectory(folder);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) throw e;
+        }
+    }
+}

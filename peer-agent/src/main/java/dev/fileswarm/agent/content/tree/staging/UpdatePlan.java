@@ -1,0 +1,273 @@
+package dev.fileswarm.agent.content.tree.staging;
+
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.ProgressCounter;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.staging.UpdatePlanner.Step;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps that bring an existing target to a version. Making the plan changes nothing, and follows no link. It takes 17 bytes
+ * a path, since the paths themselves are read from the indexes again.
+ *
+ * <p>A plan depends only on the two versions and on what is on disk, so after a crash a new plan completes the update.
+ */
+public final class UpdatePlan {
+    /** Smaller files are not searched for the pieces of a changed file. */
+    public static final long MIN_REUSED_BYTES = 256 << 10;
+
+    private static final int MAX_NAMED_PATHS = 5;
+
+    /** The stamp of a path that does not exist, or that lies below something other than a folder. */
+    private static final long ABSENT = 0;
+
+    /** Some of the paths with one kind of step, for a message. */
+    public record Sample(List<String> paths, long count) {
+        @Override
+        public String toString() {
+            return Count.listed(paths.stream().map(TreePaths::quote), count, MAX_NAMED_PATHS);
+        }
+    }
+
+    /** Hears of each path in index order. */
+    interface Visitor {
+        void visit(EntryPair pair, Step step, Path path) throws IOException;
+    }
+
+    private final TreeIndex index;
+    private final PathFilter filter;
+    private final Path target;
+    private final @Nullable FormerVersion former;
+    private final boolean force;
+
+    // By the position of the pair.
+    private final List<Step> steps = new ArrayList<>();
+    private final long[] stamps;
+
+    private final KeptFiles kept;
+    private final BitSet edited = new BitSet();
+    private final List<Path> replacedLargeFiles = new ArrayList<>();
+    private final List<Path> equalAddedFiles = new ArrayList<>();
+
+    private UpdatePlan(TreeIndex index, PathFilter filter, Path target, @Nullable FormerVersion former, boolean force) {
+        this.index = index;
+        this.filter = filter;
+        this.target = target;
+        this.former = former;
+        this.force = force;
+        this.stamps = new long
+                [index.entryCount() + (former == null ? 0 : former.index().entryCount())];
+        this.kept = new KeptFiles(index, target, former);
+    }
+
+    /**
+     * Plans an update of a target that is a folder, or a file if the tree is a single file.
+     *
+     * @param former what the target is recorded to be; null if it is not, in which case nothing is removed
+     * @param force whether the user's changes are overwritten; every file is then hashed instead of trusting the record
+     * @throws StoreException if the update would lose the user's data
+     */
+    public static UpdatePlan make(
+            TreeIndex index,
+            PathFilter filter,
+            Path target,
+            @Nullable FormerVersion former,
+            boolean force,
+            HashProgress progress)
+            throws IOException, InterruptedException {
+        UpdatePlan plan = new UpdatePlan(index, filter, target, former, force);
+        plan.examine(new ProgressCounter(filter.bytesOf(index), progress));
+        Sample conflicts = plan.sample(Step.CONFLICT);
+        if (conflicts.count() == 0) return plan;
+        throw new StoreException(
+                StoreException.Kind.EXISTS,
+                target,
+                "the update would overwrite or remove files in " + target + " that differ from the downloaded version: "
+                        + conflicts,
+                "move those files away, or add --force to discard them");
+    }
+
+    private void examine(ProgressCounter progress) throws IOException, InterruptedException {
+        UpdatePlanner planner = new UpdatePlanner(filter, target, former, force);
+        Walk walk = new Walk();
+        for (EntryPair pair : pairs()) {
+            Path path = locate(pair);
+            FileStatus status = walk.statusOf(pair, path);
+            TargetEntry found = status == null
+                    ? null
+                    : new TargetEntry(path, status, recorded(pair, status), (_, _) -> progress.add(0));
+            Step step = planner.decide(pair, path, found);
+            stamps[steps.size()] = stampOf(status);
+            steps.add(step);
+            if (pair.next() instanceof TreeEntry.File file) {
+                if (found != null && step == Step.KEEP) kept.add(file, found.recorded());
+                if (step == Step.LEAVE) edited.set(file.number());
+                if (found != null && step == Step.WRITE && pair.former() == null && found.hasContentOf(file))
+                    equalAddedFiles.add(path);
+                progress.add(file.sizeBytes());
+            }
+            if ((step == Step.WRITE || step == Step.REMOVE) && isLargeFile(status)) replacedLargeFiles.add(path);
+        }
+    }
+
+    private static boolean isLargeFile(@Nullable FileStatus status) {
+        return status != null
+                && status.kind() == FileStatus.Kind.FILE
+                && status.identity().sizeBytes() >= MIN_REUSED_BYTES;
+    }
+
+    private TreeEntry.@Nullable File recorded(EntryPair pair, FileStatus status) throws IOException {
+        if (force || former == null || !(pair.former() instanceof TreeEntry.File file)) return null;
+        return former.identities()
+                        .get(file.number())
+                        .filter(status.identity()::equals)
+                        .isPresent()
+                ? file
+                : null;
+    }
+
+    public KeptFiles kept() {
+        return kept;
+    }
+
+    public UntouchedFiles untouched() {
+        return new UntouchedFiles(kept.numbers(), (BitSet) edited.clone(), null);
+    }
+
+    /** The large files that are about to be replaced or removed, and may share data with the new ones. */
+    public List<Path> replacedLargeFiles() {
+        return List.copyOf(replacedLargeFiles);
+    }
+
+    /** The files that are written although the target has them already, as after an interrupted update. */
+    public List<Path> equalAddedFiles() {
+        return List.copyOf(equalAddedFiles);
+    }
+
+    public boolean changesNothing() {
+        return !steps.contains(Step.WRITE) && !steps.contains(Step.REMOVE);
+    }
+
+    /** The files and links that stay as the user has changed them. */
+    public Sample edited() throws IOException {
+        return sample(Step.LEAVE);
+    }
+
+    /** The files and links that the update creates or replaces. */
+    public long countWritten() throws IOException {
+        return countFiles(Step.WRITE);
+    }
+
+    public long countRemoved() throws IOException {
+        return countFiles(Step.REMOVE);
+    }
+
+    private long countFiles(Step wanted) throws IOException {
+        AtomicLong count = new AtomicLong();
+        forEach((pair, step, _) -> {
+            if (step == wanted && !(pair.any() instanceof TreeEntry.Folder)) count.incrementAndGet();
+        });
+        return count.get();
+    }
+
+    private Sample sample(Step wanted) throws IOException {
+        List<String> paths = new ArrayList<>();
+        int count = Collections.frequency(steps, wanted);
+        if (count > 0) {
+            forEach((pair, step, _) -> {
+                if (step == wanted && paths.size() < MAX_NAMED_PATHS)
+                    paths.add(pair.any().path());
+            });
+        }
+        return new Sample(paths, count);
+    }
+
+    /** Fails if the target has changed since the plan was made, and otherwise records the identities of the kept files. */
+    void requireCurrent(FileIdentityTable identities) throws IOException {
+        Walk walk = new Walk();
+        int position = 0;
+        for (EntryPair pair : pairs()) {
+            Step step = steps.get(position);
+            Path path = locate(pair);
+            FileStatus status = walk.statusOf(pair, path);
+            boolean mayChange = step == Step.LEAVE || (force && step != Step.KEEP && !hasFolder(pair));
+            if (stampOf(status) != stamps[position++] && !mayChange) {
+                throw new StoreException(
+                        StoreException.Kind.EXISTS,
+                        path,
+                        path + " was changed during the download, so the update has not been applied",
+                        "repeat the command; the downloaded data is kept");
+            }
+            if (status != null && step == Step.KEEP && pair.next() instanceof TreeEntry.File file) {
+                identities.put(file.number(), status.identity());
+            }
+        }
+    }
+
+    void forEach(Visitor visitor) throws IOException {
+        Iterator<Step> rest = steps.iterator();
+        for (EntryPair pair : pairs()) visitor.visit(pair, rest.next(), locate(pair));
+    }
+
+    /** The file of a single-file tree is the target, whatever the versions call it. */
+    private Iterable<EntryPair> pairs() {
+        Iterable<TreeEntry> formerEntries = former == null ? List.of() : filter.entriesOf(former.index());
+        if (!index.isSingleFile()) return EntryPair.of(formerEntries, filter.entriesOf(index));
+        return List.of(new EntryPair(former == null ? null : onlyEntry(former.index()), onlyEntry(index)));
+    }
+
+    private static TreeEntry onlyEntry(TreeIndex singleFile) {
+        return singleFile.entries().iterator().next();
+    }
+
+    private Path locate(EntryPair pair) {
+        return BodyRange.locate(index, target, pair.any());
+    }
+
+    private static boolean hasFolder(EntryPair pair) {
+        return pair.former() instanceof TreeEntry.Folder || pair.next() instanceof TreeEntry.Folder;
+    }
+
+    /**
+     * Differs if the path has changed. Files that come and go in a folder do not change the folder. The ctime is left out,
+     * since it also changes when the staging folder drops its link to a file that an interrupted update has placed.
+     */
+    private static long stampOf(@Nullable FileStatus status) {
+        if (status == null) return ABSENT;
+        FileIdentity identity = status.identity();
+        if (status.kind() == FileStatus.Kind.FOLDER) return ~identity.inode();
+        return (identity.inode() * 1_000_003 + identity.sizeBytes()) * 1_000_003 + identity.modifiedNanos();
+    }
+
+    /** Examines paths in index order, and none below something that is not a folder, so that no link is followed. */
+    private static final class Walk {
+        private @Nullable String absentFolder;
+
+        @Nullable
+        FileStatus statusOf(EntryPair pair, Path path) throws IOException {
+            if (absentFolder != null && TreePaths.isBelow(pair.any().path(), absentFolder)) return null;
+            FileStatus status = FileStatus.ifExists(path);
+            if (status == null || status.kind() != FileStatus.Kind.FOLDER)
+                absentFolder = pair.any().path();
+            return status;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.fileswarm.agent.content.tree.staging;
+
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides for each path what an update does, by comparing the target with the former and the next version. */
+final class UpdatePlanner {
+    /** What an update does at one path. */
+    enum Step {
+        /** The target has what the next version has there, or something of the user's that is not in the way. */
+        NONE,
+        /** The target has the next version's file. */
+        KEEP,
+        /** The user has changed what both versions have in common. */
+        LEAVE,
+        WRITE,
+        REMOVE,
+        /** Writing or removing would lose the user's data. */
+        CONFLICT
+    }
+
+    private final PathFilter filter;
+    private final Path target;
+    private final @Nullable FormerVersion former;
+    private final boolean force;
+
+    UpdatePlanner(PathFilter filter, Path target, @Nullable FormerVersion former, boolean force) {
+        this.filter = filter;
+        this.target = target;
+        this.former = former;
+        this.force = force;
+    }
+
+    Step decide(EntryPair pair, Path path, @Nullable TargetEntry found) throws IOException, InterruptedException {
+        TreeEntry next = pair.next();
+        if (found == null) return next == null ? Step.NONE : Step.WRITE;
+        if (next == null) return decideDropped(pair, found);
+        if (found.isFolder() && !(next instanceof TreeEntry.Folder)) return decideOverFolder(pair, path);
+        if (found.hasContentOf(next)) return decideEqual(pair, next, found);
+        if (force || found.hasContentOf(pair.former())) return Step.WRITE;
+        boolean isUsersEdit = former != null && former.isAccurate().test(next);
+        return isUsersEdit && pair.isUnchanged() && !(next instanceof TreeEntry.Folder) ? Step.LEAVE : Step.CONFLICT;
+    }
+
+    private Step decideDropped(EntryPair pair, TargetEntry found) throws IOException, InterruptedException {
+        if (found.isFolder() != pair.former() instanceof TreeEntry.Folder) return Step.NONE;
+        return force || found.hasContentOf(pair.former()) ? Step.REMOVE : Step.CONFLICT;
+    }
+
+    private Step decideEqual(EntryPair pair, TreeEntry next, TargetEntry found) {
+        // Where the file system ignores case, an added path can be another name of one that is about to be removed.
+        if (former != null && pair.former() == null) return Step.WRITE;
+        if (!found.hasModeOf(next) && (force || !pair.isUnchanged())) return Step.WRITE;
+        return next instanceof TreeEntry.File ? Step.KEEP : Step.NONE;
+    }
+
+    /** A folder makes room for a file or a link only if the update empties it. */
+    private Step decideOverFolder(EntryPair pair, Path folder) throws IOException {
+        try (Stream<Path> below = Files.walk(folder)) {
+            if (!below.skip(1).allMatch(this::isOfFormerVersion)) {
+                throw new StoreException(
+                        StoreException.Kind.EXISTS,
+                        folder,
+                        folder
+                                + " is to become a file, but is a folder with other files in it, which even --force does not delete",
+                        "move them away, or choose another name (-o NAME) or folder (--into DIR)");
+            }
+        }
+        return force || pair.former() instanceof TreeEntry.Folder ? Step.WRITE : Step.CONFLICT;
+    }
+
+    private boolean isOfFormerVersion(Path path) {
+        if (former == null) return false;
+        return former.index()
+                .find(target.relativize(path).toString())
+                .filter(filter::selects)
+                .filter(entry ->
+                        entry instanceof TreeEntry.Folder == Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
+                .isPresent();
+    }
+}

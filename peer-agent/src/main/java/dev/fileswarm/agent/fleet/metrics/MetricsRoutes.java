@@ -1,0 +1,75 @@
+package dev.fileswarm.agent.fleet.metrics;
+
+import dev.fileswarm.agent.service.AgentException;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/** Answers {@code GET /metrics} and {@code GET /ready}. */
+final class MetricsRoutes extends Handler.Abstract {
+    /** A web page can make its own name resolve to loopback, but cannot be served under one of these. */
+    private static final Pattern LOCAL_HOST = Pattern.compile("(?i)localhost|[0-9.]+|\\[.*]");
+
+    private record Answer(int status, String contentType, String body) {
+        static Answer text(int status, String text) {
+            return new Answer(status, "text/plain; charset=utf-8", text + "\n");
+        }
+    }
+
+    private final AgentMetrics metrics;
+    private final boolean isOnLoopback;
+
+    MetricsRoutes(AgentMetrics metrics, boolean isOnLoopback) {
+        this.metrics = metrics;
+        this.isOnLoopback = isOnLoopback;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) throws AgentException, IOException {
+        Answer answer = answer(request);
+        response.setStatus(answer.status());
+        response.getHeaders()
+                .put("Content-Type", answer.contentType())
+                .put("X-Content-Type-Options", "nosniff")
+                .put("Cache-Control", "no-store")
+                .put("Allow", "GET, HEAD");
+        Content.Sink.write(response, true, answer.body(), callback);
+        return true;
+    }
+
+    private Answer answer(Request request) throws AgentException, IOException {
+        if (isOnLoopback && !LOCAL_HOST.matcher(Request.getServerName(request)).matches()) {
+            return Answer.text(403, "unknown host name; use localhost, or set \"metrics-bind\" in config.toml");
+        }
+        if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD"))
+            return Answer.text(405, "use GET");
+        return switch (Request.getPathInContext(request)) {
+            case "/metrics" -> scrape();
+            case "/ready" -> readiness();
+            default -> Answer.text(404, "no such path; use /metrics or /ready");
+        };
+    }
+
+    private Answer scrape() throws AgentException, IOException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        PrometheusTextFormatWriter.create().write(text, metrics.collect());
+        return new Answer(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toString(StandardCharsets.UTF_8));
+    }
+
+    /** Leaves out the reasons, which can hold a hook's output. */
+    private Answer readiness() throws AgentException, IOException {
+        String missing = metrics.withoutLiveVersion().stream()
+                .map(status -> status.artifact() + " has no live version ("
+                        + status.progress().state() + ")")
+                .collect(Collectors.joining("\n"));
+        return missing.isEmpty() ? Answer.text(200, "ready") : Answer.text(503, missing);
+    }
+}

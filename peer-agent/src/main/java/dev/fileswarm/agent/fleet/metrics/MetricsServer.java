@@ -1,0 +1,72 @@
+package dev.fileswarm.agent.fleet.metrics;
+
+import dev.fileswarm.agent.service.AgentException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Objects;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.HostPort;
+import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+/** The HTTP server for {@link MetricsRoutes}. It has its own port, so that monitoring needs no access to data or commands. */
+public final class MetricsServer implements AutoCloseable {
+    private static final int MAX_THREADS = 6;
+    private static final int MAX_CONNECTIONS = 64;
+
+    private final Server server;
+    private final String url;
+
+    private MetricsServer(Server server, String url) {
+        this.server = server;
+        this.url = url;
+    }
+
+    public static MetricsServer start(InetSocketAddress address, AgentMetrics metrics) throws AgentException {
+        QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 1);
+        threads.setName("metrics");
+        threads.setDaemon(true);
+        threads.setReservedThreads(0);
+        Server server = new Server(threads);
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        ServerConnector connector = new ServerConnector(server, 1, 1, new HttpConnectionFactory(http));
+        String host = address.getAddress().getHostAddress();
+        connector.setHost(host);
+        connector.setPort(address.getPort());
+        server.addConnector(connector);
+        server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
+        server.setHandler(new MetricsRoutes(metrics, address.getAddress().isLoopbackAddress()));
+        try {
+            connector.open();
+        } catch (IOException e) {
+            throw new AgentException(
+                    AgentException.Kind.FAILED,
+                    "port-unavailable",
+                    "cannot serve metrics on " + host + " port " + address.getPort() + ": "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    "choose another with \"metrics-port\" and \"metrics-bind\" in config.toml");
+        }
+        LifeCycle.start(server);
+        return new MetricsServer(
+                server, "http://" + HostPort.normalizeHost(host) + ":" + connector.getLocalPort() + "/metrics");
+    }
+
+    public String url() {
+        return url;
+    }
+
+    @Override
+    public void close() {
+        boolean wasInterrupted = Thread.interrupted(); // Jetty fails to stop on an interrupted thread
+        try {
+            LifeCycle.stop(server);
+        } finally {
+            if (wasInterrupted) Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.fileswarm.agent.fleet.rollout;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.RolloutSnapshot;
+import dev.fileswarm.agent.service.RolloutsService;
+import dev.fileswarm.agent.service.RolloutsService.WatchListener;
+import dev.fileswarm.agent.service.SourceProblem;
+import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.WatchRequest;
+import dev.fileswarm.agent.service.WatchResult;
+import dev.fileswarm.agent.tracker.Page;
+import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Watches rollouts, and finds what helps to explain one. Thread-safe if its tracker is. */
+public final class Rollouts implements RolloutsService {
+    private final Tracker tracker;
+    private final Source source;
+
+    @FunctionalInterface
+    public interface Call<T> {
+        T make(TrackerClient tracker) throws TrackerException;
+    }
+
+    /** Makes calls to the tracker, and signs in where that is needed. */
+    @FunctionalInterface
+    public interface Tracker {
+        <T> T read(Call<T> call) throws IOException;
+    }
+
+    /** This machine as a source of versions. */
+    @FunctionalInterface
+    public interface Source {
+        /** Empty if this machine serves the version, or is not meant to. */
+        Optional<SourceProblem> problemWith(Reference version);
+    }
+
+    public Rollouts(Tracker tracker, Source source) {
+        this.tracker = tracker;
+        this.source = source;
+    }
+
+    @Override
+    public WatchResult watch(WatchRequest request, WatchListener listener)
+            throws AgentException, IOException, InterruptedException {
+        try {
+            return new Watch(this, tracker, source, request, listener).run();
+        } catch (TrackerException e) {
+            if (Thread.interrupted()) throw (InterruptedException) new InterruptedException().initCause(e);
+            throw TrackerProblems.of(e);
+        }
+    }
+
+    /** The version to recommend after a failure; null if there is none, or if the tracker cannot tell now. */
+    public @Nullable Long rollbackTarget(RolloutSnapshot snapshot) throws IOException {
+        Rollout rollout = snapshot.rollout();
+        try {
+            Reference.Tag tag = new Reference.Tag(rollout.tag());
+            TagHistory history =
+                    tracker.read(client -> client.rollouts().history(rollout.owner(), rollout.name(), tag));
+            if (history.rollbackTargets().isEmpty() || isBehindItsSubscribers(snapshot)) return null;
+            return history.rollbackTargets().getFirst().number();
+        } catch (TrackerException e) {
+            return null;
+        }
+    }
+
+    /** After a restore from a backup, the subscribers may run a version that the tracker has lost. A rollback would downgrade them. */
+    private boolean isBehindItsSubscribers(RolloutSnapshot snapshot) throws IOException {
+        Rollout rollout = snapshot.rollout();
+        long newest =
+                tracker
+                        .read(client -> client.artifacts().versions(rollout.owner(), rollout.name(), null, 1))
+                        .items()
+                        .stream()
+                        .mapToLong(SignedVersion::number)
+                        .max()
+                        .orElse(0);
+        return snapshot.in(RolloutSnapshot.State.FAILED).stream()
+                .anyMatch(subscriber -> subscriber.liveVersion() != null && subscriber.liveVersion() > newest);
+    }
+
+    /** Whether the holders of a tag's version may still be reconnecting to the tracker; false if it cannot tell now. */
+    public boolean isRecovering(PeerName owner, ArtifactName name, Reference.Tag tag) throws IOException {
+        try {
+            return tracker.read(client -> client.rollouts().rollout(owner, name, tag))
+                    .recovering();
+        } catch (TrackerException e) {
+            return false;
+        }
+    }
+
+    /** The rollouts of the artifact's other tags that have subscribers; empty if the tracker cannot tell now. */
+    public List<Rollout> otherTags(Reference tag) throws IOException {
+        try {
+            return tracker
+                    .read(client -> client.rollouts().list(tag.owner(), tag.name(), null, Page.MAX_LIMIT))
+                    .items()
+                    .stream()
+                    .filter(rollout ->
+                            rollout.subscribers() > 0 && !new Reference.Tag(rollout.tag()).equals(tag.selector()))
+                    .toList();
+        } catch (TrackerException e) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,254 @@
+package dev.fileswarm.agent.fleet.rollout;
+
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.Requirement;
+import dev.fileswarm.agent.service.RolloutSnapshot;
+import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.service.RolloutsService.WatchListener;
+import dev.fileswarm.agent.service.SourceProblem;
+import dev.fileswarm.agent.service.WatchRequest;
+import dev.fileswarm.agent.service.WatchResult;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Follows one rollout until its goal is reached. Not thread-safe. */
+final class Watch {
+    /** While no subscriber changes its state, the list is read only for their progress. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
+
+    private static final Set<String> GONE =
+            Set.of(ProblemCode.ARTIFACT_NOT_FOUND, ProblemCode.TAG_NOT_FOUND, ProblemCode.VERSION_NOT_FOUND);
+
+    private final Rollouts rollouts;
+    private final Rollouts.Source source;
+    private final WatchRequest request;
+    private final WatchListener listener;
+    private final Poller poller;
+    private final PeerName owner;
+    private final Reference.Tag tag;
+    private final Reference version;
+
+    /** Online when this watch began, which may be long after the rollout did. */
+    private final Set<PeerName> onlineAtStart = new HashSet<>();
+
+    private final Set<String> warnedCodes = new HashSet<>();
+    private @Nullable RolloutSnapshot last;
+    private Duration listedAt = Duration.ZERO;
+
+    Watch(
+            Rollouts rollouts,
+            Rollouts.Tracker tracker,
+            Rollouts.Source source,
+            WatchRequest request,
+            WatchListener listener) {
+        Reference reference = Reference.parse(request.tag());
+        this.rollouts = rollouts;
+        this.source = source;
+        this.request = request;
+        this.listener = listener;
+        this.poller = new Poller(tracker, listener::note, Duration.ofMillis(request.timeoutMillis()));
+        this.owner = Objects.requireNonNull(reference.owner());
+        this.tag = (Reference.Tag) reference.selector();
+        this.version = reference.withSelector(new Reference.Version(request.version()));
+    }
+
+    WatchResult run() throws IOException, InterruptedException {
+        try {
+            WatchResult result = request.live() ? awaitLive() : new WatchResult.Reached();
+            return result instanceof WatchResult.Reached && request.copies() > 0 ? awaitCopies() : result;
+        } catch (TrackerProblemException e) {
+            if (GONE.contains(e.code())) return new WatchResult.Removed();
+            throw e;
+        }
+    }
+
+    private WatchResult awaitLive() throws IOException, InterruptedException {
+        do {
+            Rollout rollout = readRollout().orElse(null);
+            if (rollout == null || rollout.counter() < request.counter()) continue;
+            if (rollout.counter() > request.counter()) return new WatchResult.Superseded(rollout);
+            RolloutSnapshot snapshot = show(rollout).orElse(null);
+            if (snapshot == null) continue;
+            if (isReached(snapshot)) {
+                listener.live(snapshot);
+                return new WatchResult.Reached();
+            }
+            // One failure does not end the wait for the others, for whom this machine may be the only source.
+            if (rollout.halted() || (rollout.failed() && isSettled(snapshot))) return failed(snapshot);
+            Optional<WatchResult> stalled = checkSource(snapshot);
+            if (stalled.isPresent()) return stalled.get();
+        } while (poller.awaitNext(last == null ? 0 : last.subscribers().size()));
+        if (last != null && last.rollout().failed()) return failed(last);
+        if (last == null || poller.isTrackerDown()) return new WatchResult.Unseen();
+        return new WatchResult.TimedOut(last, missing(last));
+    }
+
+    private WatchResult failed(RolloutSnapshot snapshot) throws IOException {
+        return new WatchResult.Failed(snapshot, rollouts.rollbackTarget(snapshot));
+    }
+
+    /** Reads the subscribers if they may have changed, and tells the listener. Empty if the tracker does not answer. */
+    private Optional<RolloutSnapshot> show(Rollout rollout) throws IOException {
+        if (last != null
+                && last.rollout().equals(rollout)
+                && poller.elapsed().minus(listedAt).compareTo(PROGRESS_INTERVAL) < 0) return Optional.of(last);
+        RolloutSnapshot snapshot = readSubscribers(rollout).orElse(null);
+        if (snapshot == null) return Optional.empty();
+        if (last == null) begin(snapshot);
+        if (!snapshot.equals(last)) listener.changed(snapshot);
+        if (last != null
+                && !last.subscribers().isEmpty()
+                && snapshot.subscribers().isEmpty()) {
+            listener.warning("the last subscriber has left; waiting for another");
+            explainNoSubscribers(rollout);
+        }
+        last = snapshot;
+        listedAt = poller.elapsed();
+        return Optional.of(snapshot);
+    }
+
+    private void begin(RolloutSnapshot snapshot) throws IOException {
+        snapshot.subscribers().stream()
+                .filter(Subscriber::online)
+                .forEach(subscriber -> onlineAtStart.add(subscriber.peer()));
+        if (snapshot.subscribers().isEmpty()) explainNoSubscribers(snapshot.rollout());
+        else if (onlineAtStart.isEmpty() && snapshot.in(State.LIVE).isEmpty())
+            listener.warning("no subscriber is online; waiting for " + RolloutSnapshot.names(snapshot.subscribers()));
+    }
+
+    private void explainNoSubscribers(Rollout rollout) throws IOException {
+        listener.unsubscribed(new RolloutSnapshot(rollout, List.of()), rollouts.otherTags(rollout.reference()));
+    }
+
+    private boolean isReached(RolloutSnapshot snapshot) {
+        Rollout rollout = snapshot.rollout();
+        if (rollout.complete() && missing(snapshot).isEmpty()) return true;
+        if (rollout.failed() || !snapshot.in(State.FAILED).isEmpty()) return false;
+        return switch (request.requirement()) {
+            case Requirement.Online _, Requirement.All _ -> false;
+            case Requirement.Canaries _ ->
+                (rollout.paused() || rollout.rolling() || rollout.released())
+                        && isLiveOn(100, snapshot, Subscriber::canary);
+            case Requirement.Share share -> isLiveOn(share.percent(), snapshot, this::wasOnline);
+        };
+    }
+
+    private static boolean isLiveOn(int percent, RolloutSnapshot snapshot, Predicate<Subscriber> counts) {
+        long live = snapshot.in(State.LIVE).stream().filter(counts).count();
+        return live > 0
+                && 100 * live
+                        >= percent
+                                * snapshot.subscribers().stream().filter(counts).count();
+    }
+
+    private boolean wasOnline(Subscriber subscriber) {
+        return subscriber.required() || onlineAtStart.contains(subscriber.peer());
+    }
+
+    /** The subscribers that have to be live and are not. */
+    private List<Subscriber> missing(RolloutSnapshot snapshot) {
+        return snapshot.subscribers().stream()
+                .filter(subscriber -> State.of(subscriber) != State.LIVE)
+                .filter(subscriber -> request.requirement() instanceof Requirement.All || wasOnline(subscriber))
+                .toList();
+    }
+
+    /** Whether every online subscriber is live, has failed, or is held back until a person acts. */
+    private static boolean isSettled(RolloutSnapshot snapshot) {
+        Rollout rollout = snapshot.rollout();
+        boolean holdsStaged = rollout.paused() || (rollout.batch() != null && !rollout.rollback());
+        return snapshot.in(State.WAITING).isEmpty()
+                && snapshot.in(State.DOWNLOADING).isEmpty()
+                && snapshot.in(State.STAGED).stream().allMatch(subscriber -> holdsStaged && !subscriber.switching());
+    }
+
+    /** Whether no subscriber downloads, and every one that lacks the version has said that it cannot go on. */
+    private static boolean isStalled(RolloutSnapshot snapshot) {
+        List<Subscriber> waiting = snapshot.in(State.WAITING);
+        return snapshot.in(State.DOWNLOADING).isEmpty()
+                && !waiting.isEmpty()
+                && waiting.stream().allMatch(subscriber -> subscriber.reason() != null);
+    }
+
+    /**
+     * Warns of a problem with the version's sources at once. It ends the watch only when no subscriber can go on, because the
+     * subscribers may already have the files that are missing.
+     */
+    private Optional<WatchResult> checkSource(RolloutSnapshot snapshot) {
+        boolean hasCopy =
+                snapshot.rollout().completeCopies() > 0 || snapshot.rollout().recovering();
+        Optional<SourceProblem> own = source.problemWith(version).filter(problem -> !hasCopy || problem.hidesCopies());
+        if (own.isPresent()) {
+            boolean isHopeless = isStalled(snapshot)
+                    || (!hasCopy && snapshot.subscribers().stream().noneMatch(Subscriber::online));
+            return report(snapshot, own.get(), isHopeless);
+        }
+        if (hasCopy || !isStalled(snapshot)) return Optional.empty();
+        SourceProblem none = new SourceProblem(
+                "rollout-no-source",
+                "no online machine holds all of v" + request.version(),
+                "start a machine that holds it, or push its files again",
+                /* hidesCopies= */ false);
+        return report(snapshot, none, request.needsSource());
+    }
+
+    private Optional<WatchResult> report(RolloutSnapshot snapshot, SourceProblem problem, boolean endsWatch) {
+        if (endsWatch) return Optional.of(new WatchResult.Stalled(snapshot, problem));
+        if (warnedCodes.add(problem.code())) listener.warning(problem.why() + "; " + problem.advice());
+        return Optional.empty();
+    }
+
+    private WatchResult awaitCopies() throws IOException, InterruptedException {
+        if (!request.live()) {
+            Optional<Rollout> unsubscribed = readRollout().filter(rollout -> rollout.subscribers() == 0);
+            if (unsubscribed.isPresent()) explainNoSubscribers(unsubscribed.get());
+        }
+        PeerName self = request.self() == null ? null : new PeerName(request.self());
+        int copies = 0;
+        do {
+            copies = poller.read(tracker ->
+                            tracker.artifacts().completeCopies(owner, version.name(), request.version(), self))
+                    .orElse(copies);
+            listener.copies(copies);
+            if (copies >= request.copies()) return new WatchResult.Reached();
+            if (request.endsIfSuperseded() && isSuperseded()) {
+                listener.warning(
+                        version + " was superseded before another machine had it, and may not be available later");
+                return new WatchResult.Reached();
+            }
+            if (source.problemWith(version).isEmpty()) continue;
+            Rollout rollout = readRollout().orElse(null);
+            if (rollout == null || rollout.counter() != request.counter()) continue;
+            Optional<WatchResult> stalled = readSubscribers(rollout).flatMap(this::checkSource);
+            if (stalled.isPresent()) return stalled.get();
+        } while (poller.awaitNext(request.copies()));
+        return new WatchResult.TooFewCopies(copies);
+    }
+
+    private boolean isSuperseded() throws IOException {
+        return readRollout()
+                .filter(now -> now.counter() > request.counter() && now.version() != request.version())
+                .isPresent();
+    }
+
+    private Optional<Rollout> readRollout() throws IOException {
+        return poller.read(tracker -> tracker.rollouts().rollout(owner, version.name(), tag));
+    }
+
+    private Optional<RolloutSnapshot> readSubscribers(Rollout rollout) throws IOException {
+        return poller.read(tracker -> tracker.rollouts().subscribers(owner, version.name(), tag))
+                .map(subscribers -> new RolloutSnapshot(rollout, subscribers));
+    }
+}

@@ -1,0 +1,47 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.hash.ContentHasher;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+
+/** Hashes the files that no record vouches for. A large one is not read again while it stays as it is. Not thread-safe. */
+final class ContentCheck {
+    private static final long MIN_REMEMBERED_BYTES = 1 << 20;
+
+    private record Hashed(FileIdentity identity, ContentId content) {}
+
+    private final BooleanSupplier isStopping;
+    private final Map<Path, Hashed> hashed = new HashMap<>();
+
+    ContentCheck(BooleanSupplier isStopping) {
+        this.isStopping = isStopping;
+    }
+
+    /** A file that cannot be read, or that is being written, has no known content. */
+    boolean has(Path file, FileIdentity identity, ContentId expected) throws InterruptedException {
+        if (identity.sizeBytes() != expected.sizeBytes()) return false;
+        Hashed known = hashed.get(file);
+        if (known != null && known.identity().equals(identity))
+            return known.content().equals(expected);
+        try {
+            ContentId content = ContentHasher.hash(file, ChunkLayout::standard, (_, _) -> requireRunning())
+                    .content();
+            if (identity.sizeBytes() >= MIN_REMEMBERED_BYTES) hashed.put(file, new Hashed(identity, content));
+            return content.equals(expected);
+        } catch (IOException e) {
+            requireRunning();
+            return false;
+        }
+    }
+
+    private void requireRunning() {
+        if (isStopping.getAsBoolean()) throw new CancellationException("the subscription stops");
+    }
+}

@@ -1,0 +1,150 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.service.Subscription;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a subscribed folder records about itself.
+ *
+ * @param artifact {@code OWNER/NAME}
+ * @param versions the most recently live first, then those that have never been live
+ * @param live the version whose hook has succeeded last; null for none
+ * @param pending a switch that has begun and whose hook has not ended; null for none
+ */
+record FolderRecord(
+        int format,
+        String artifact,
+        List<Version> versions,
+        @Nullable Long live,
+        @Nullable Switch pending,
+        @Nullable Failure failure) {
+    static final int FORMAT = 1;
+
+    /** How much of a version is on disk. */
+    enum Condition {
+        INCOMPLETE,
+        COMPLETE,
+        /** Retention has deleted the version's own files, and others are left in its folder. */
+        REMNANT
+    }
+
+    /**
+     * A folder below {@code versions} that Fileswarm has made.
+     *
+     * @param file the name of the only file of a single-file artifact; null for a folder
+     * @param scopeId null for a public version
+     */
+    record Version(
+            long number,
+            String tree,
+            String body,
+            @Nullable String file,
+            Condition condition,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String scopeId) {
+        Version in(Condition next) {
+            return new Version(number, tree, body, file, next, scopeId);
+        }
+    }
+
+    /**
+     * A change of {@code current}. Null stands for no version.
+     *
+     * @param isRevert whether it undoes a switch whose hook has failed
+     */
+    record Switch(@Nullable Long from, @Nullable Long to, long counter, int attempt, boolean isRevert) {
+        Switch reverted() {
+            return new Switch(to, from, counter, attempt, /* isRevert= */ true);
+        }
+    }
+
+    /**
+     * A failed try, which is not repeated.
+     *
+     * @param settings a hash of the subscription's settings, since new ones deserve a new try
+     */
+    record Failure(long counter, int attempt, int settings, String reason) {
+        static Failure of(long counter, int attempt, Subscription subscription, String reason) {
+            return new Failure(counter, attempt, hash(subscription), reason);
+        }
+
+        Failure followedBy(String more) {
+            return new Failure(counter, attempt, settings, reason + ";\n" + more);
+        }
+
+        boolean holdsFor(Goal goal, Subscription subscription) {
+            return counter == goal.counter() && attempt == goal.attempt() && settings == hash(subscription);
+        }
+
+        private static int hash(Subscription subscription) {
+            return Objects.hash(
+                    subscription.onUpdate(),
+                    subscription.hookTimeoutSeconds(),
+                    subscription.maxBytes(),
+                    subscription.outsideLinks());
+        }
+    }
+
+    FolderRecord {
+        Objects.requireNonNull(artifact);
+        versions = List.copyOf(versions);
+    }
+
+    static FolderRecord empty(String artifact) {
+        return new FolderRecord(FORMAT, artifact, List.of(), null, null, null);
+    }
+
+    Optional<Version> find(long number) {
+        return versions.stream().filter(version -> version.number() == number).findFirst();
+    }
+
+    /** Replaces the entry of a version in place, or adds it at the end. */
+    FolderRecord with(Version version) {
+        List<Version> changed = new ArrayList<>(versions);
+        if (find(version.number()).isEmpty()) changed.add(version);
+        changed.replaceAll(other -> other.number() == version.number() ? version : other);
+        return new FolderRecord(format, artifact, changed, live, pending, failure);
+    }
+
+    FolderRecord without(long number) {
+        List<Version> rest =
+                versions.stream().filter(version -> version.number() != number).toList();
+        return new FolderRecord(format, artifact, rest, live, pending, failure);
+    }
+
+    FolderRecord switching(@Nullable Switch begun) {
+        return new FolderRecord(format, artifact, versions, live, begun, failure);
+    }
+
+    /** Ends the pending switch at a version. */
+    FolderRecord liveAt(@Nullable Long number) {
+        List<Version> byRecency = versions.stream()
+                .sorted(Comparator.comparing(version -> !Objects.equals(version.number(), number)))
+                .toList();
+        return new FolderRecord(format, artifact, byRecency, number, null, failure);
+    }
+
+    FolderRecord failed(@Nullable Failure newFailure) {
+        return new FolderRecord(format, artifact, versions, live, pending, newFailure);
+    }
+
+    /** The versions that retention removes: all but the live one, the wanted ones, and the first {@code keep} complete ones. */
+    List<Version> surplus(int keep, Set<Long> wanted) {
+        List<Version> kept = versions.stream()
+                .filter(version -> version.condition() == Condition.COMPLETE)
+                .limit(keep)
+                .toList();
+        return versions.stream()
+                .filter(version -> !kept.contains(version))
+                .filter(version -> !wanted.contains(version.number()) && !Objects.equals(version.number(), live))
+                .toList();
+    }
+}

@@ -1,0 +1,327 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the folder of one artifact at its newest goal, and checks it periodically, on a thread of its own. Thread-safe. */
+final class Follower {
+    private static final Logger log = LoggerFactory.getLogger(Follower.class);
+
+    /** Neither a released lock nor a mounted disk is announced. */
+    private static final Duration FOLDER_BACKOFF = Duration.ofSeconds(1);
+
+    private static final Duration MIN_CHECK_INTERVAL = Duration.ofSeconds(15);
+
+    /** A check takes a few microseconds a file, so this keeps it near 1 % of the time. */
+    private static final Duration CHECK_INTERVAL_PER_FILE = Duration.ofMillis(1);
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+     * What all followers share.
+     *
+     * @param notices receives a line for the user
+     * @param onChange hears that a state should be reported
+     */
+    record Context(
+            TreeAccess trees,
+            Artifacts artifacts,
+            KnownFolders known,
+            Semaphore downloadSlots,
+            Consumer<String> notices,
+            Runnable onChange) {}
+
+    private final Subscription subscription;
+    private final Reference reference;
+    private final String artifact;
+    private final Path path;
+    private final Context context;
+    private final FollowerStatus status;
+    private final Hook hook;
+    private final Thread thread;
+
+    // Used by the follower's thread only.
+    private final ContentCheck contents;
+
+    /** Also holds a failure that could not be recorded in the folder. */
+    private FolderRecord.@Nullable Failure failure;
+
+    private long receivedCounter;
+    private long receivedBytes;
+
+    private Follower(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
+        this.subscription = subscription;
+        this.reference = subscription.pattern().of(name);
+        this.artifact = reference.owner() + "/" + name;
+        this.path = subscription.folderOf(name);
+        this.context = context;
+        this.status = new FollowerStatus(context.onChange());
+        this.hook = new Hook(subscription, reference, status::isStopping);
+        this.contents = new ContentCheck(status::isStopping);
+        this.thread = Thread.ofVirtual().name("follow " + reference).unstarted(() -> run(isRetry));
+    }
+
+    /**
+     * Starts to follow one artifact of a subscription.
+     *
+     * @param isRetry whether a failure that the folder has recorded is forgotten
+     */
+    static Follower start(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
+        Follower follower = new Follower(subscription, name, context, isRetry);
+        follower.thread.start();
+        return follower;
+    }
+
+    Subscription subscription() {
+        return subscription;
+    }
+
+    Reference reference() {
+        return reference;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    FollowerStatus status() {
+        return status;
+    }
+
+    /** Sets the goal. A live version that has been deleted or unlinked since is restored. */
+    void assign(Goal goal) {
+        status.assign(goal);
+        if (status.isLive() && !SubscribedFolder.linksTo(path, goal.version().number())) status.reconsider();
+    }
+
+    /** Waits for the end after {@link FollowerStatus#stop}. A hook that was cut short runs again at the next start. */
+    void awaitStop() throws InterruptedException {
+        if (!thread.join(STOP_TIMEOUT)) log.warn("the subscription to {} does not stop", reference);
+    }
+
+    /** Deletes unfinished downloads. Call this after the follower has stopped. */
+    void discardUnfinished() throws InterruptedException {
+        if (!SubscribedFolder.isSubscribed(path)) return;
+        try (SubscribedFolder folder = open()) {
+            versionsIn(folder).retention().discardUnfinished(Set.of());
+        } catch (AgentException | IOException | CancellationException e) {
+            log.warn("cannot delete the unfinished downloads in {}: {}", path, e.getMessage());
+        }
+    }
+
+    private void run(boolean isRetry) {
+        try {
+            recover(isRetry);
+            Optional<Goal> goal = status.awaitGoal(Duration.ZERO);
+            while (goal.isPresent()) goal = status.awaitGoal(pursue(goal.get()));
+        } catch (InterruptedException e) {
+            log.debug("the subscription to {} was interrupted", reference);
+        }
+    }
+
+    /** Completes a switch that a crash has cut short, which needs no tracker. */
+    private void recover(boolean isRetry) throws InterruptedException {
+        if (!SubscribedFolder.isSubscribed(path)) return;
+        try (SubscribedFolder folder = open()) {
+            new Activation(folder, subscription, hook).resume();
+            if (isRetry) folder.save(folder.state().failed(null));
+        } catch (AgentException | IOException | CancellationException e) {
+            log.info("{} is not recovered yet: {}", path, e.getMessage()); // the first goal tries again, and reports
+        }
+    }
+
+    /** Returns when to look at the folder again. Only the failure of an update holds; any other ends with its cause. */
+    private Duration pursue(Goal goal) throws InterruptedException {
+        if (showsLostState(goal)) return FOLDER_BACKOFF;
+        try (SubscribedFolder folder = open()) {
+            converge(goal, folder);
+        } catch (CancellationException e) {
+            log.debug("{} is not pursued: {}", goal.version().reference(), e.getMessage());
+        } catch (AgentException | IOException | RuntimeException e) {
+            if (e instanceof RuntimeException) log.error("cannot update {}", path, e);
+            if (is(e, ErrorCode.FILE_IN_USE)) { // an earlier follower of this folder may still be stopping
+                status.show(goal, SubscriberProgress.waiting(e.getMessage()));
+                return FOLDER_BACKOFF;
+            }
+            if (showsLostState(goal)) return FOLDER_BACKOFF;
+            if (!isEnding(e) && !showsFailure(goal)) showProblem(goal, SubscriberProgress.failed(Reasons.of(e)));
+        }
+        return Collections.max(List.of(
+                MIN_CHECK_INTERVAL,
+                CHECK_INTERVAL_PER_FILE.multipliedBy(goal.version().files())));
+    }
+
+    private boolean showsLostState(Goal goal) {
+        if (!context.known().hasLostState(subscription)) return false;
+        showProblem(goal, SubscriberProgress.waiting(Reasons.lostState(subscription)));
+        return true;
+    }
+
+    private boolean isEnding(Exception problem) {
+        return status.isStopping() || is(problem, ErrorCode.AGENT_ENDING);
+    }
+
+    private static boolean is(Exception problem, ErrorCode code) {
+        return problem instanceof AgentException refusal && refusal.is(code);
+    }
+
+    private void converge(Goal goal, SubscribedFolder folder) throws AgentException, IOException, InterruptedException {
+        KeptVersions versions = versionsIn(folder);
+        Optional<String> obstacle = showsFailure(goal) ? Optional.empty() : update(goal, folder, versions);
+        if (!status.isNewest(goal)) return;
+        if (obstacle.isPresent()) showProblem(goal, SubscriberProgress.waiting(obstacle.get()));
+        else if (!showsFailure(goal)) showOutcome(goal, folder, versions);
+        if (!folder.isLive(goal.version())) tendCurrent(goal, versions);
+
+        List<Leftover> leftovers = versions.retention().prune(goal.versionNumbers());
+        List<String> known =
+                status.snapshot().leftovers().stream().map(Leftover::folder).toList();
+        status.showLeftovers(leftovers);
+        for (Leftover left : leftovers) {
+            if (!known.contains(left.folder()))
+                context.notices().accept("kept " + left.folder() + ": " + left.reason());
+        }
+    }
+
+    /** Stages and activates the version, or records why that failed. Returns what it has to wait for. */
+    private Optional<String> update(Goal goal, SubscribedFolder folder, KeptVersions versions)
+            throws AgentException, IOException, InterruptedException {
+        try {
+            Activation activation = new Activation(folder, subscription, hook);
+            activation.resume();
+            failure = folder.state().failure();
+            // A pause can last for days, so a new machine starts with the version that the others run.
+            boolean startsInPause = !goal.isHalted()
+                    && goal.fallback() != null
+                    && SubscribedFolder.linkedVersion(path).isEmpty();
+            boolean fallsBack = startsInPause || (goal.isHalted() && !folder.isLive(goal.version()));
+            ArtifactVersion version = fallsBack ? goal.fallback() : goal.version();
+            if (showsFailure(goal) || version == null || folder.isLive(version)) return Optional.empty();
+
+            Changes left = versions.stage(version, goal.versionNumbers(), downloaderOf(version));
+            countReceived(goal, versions.wireBytes());
+            if (!left.isEmpty()) return Optional.of(Reasons.missing(left, version.number()));
+            if (status.isNewest(goal) && (goal.maySwitch() || fallsBack)) {
+                versions.sealBeforeSwitch(version.number());
+                activate(version, goal, activation, folder);
+                if (startsInPause) status.reconsider();
+            }
+        } catch (AgentException | IOException e) {
+            if (isEnding(e) || context.known().hasLostState(subscription)) throw e;
+            fail(goal, Reasons.of(e));
+            folder.save(folder.state().failed(failure));
+        }
+        return Optional.empty();
+    }
+
+    /** The state of the goal does not depend on this. */
+    private void tendCurrent(Goal goal, KeptVersions versions) throws InterruptedException {
+        try {
+            versions.tendCurrent(downloaderOf(goal.version()));
+        } catch (AgentException | IOException e) {
+            log.warn("cannot restore the files of {}: {}", path, Reasons.of(e));
+        }
+    }
+
+    private VersionDownloader downloaderOf(ArtifactVersion version) {
+        return new VersionDownloader(version, status, context.downloadSlots());
+    }
+
+    private void activate(ArtifactVersion version, Goal goal, Activation activation, SubscribedFolder folder)
+            throws AgentException, IOException, InterruptedException {
+        SubscribedFolder.requireUsable(path, artifact); // the download may have taken hours
+        if (subscription.onUpdate() != null) status.show(goal, complete(goal, State.STAGED, "the hook is running"));
+        activation.activate(version.number(), goal);
+        FolderRecord.Failure ofHook = folder.state().failure();
+        if (ofHook == null) context.notices().accept(version.reference() + " is live in " + folder.current());
+        else fail(goal, ofHook.reason());
+    }
+
+    private void showOutcome(Goal goal, SubscribedFolder folder, KeptVersions versions)
+            throws AgentException, IOException, InterruptedException {
+        ArtifactVersion version = goal.version();
+        if (!folder.isLive(version)) {
+            status.show(
+                    goal,
+                    goal.isHalted()
+                            ? SubscriberProgress.waiting("the rollout is halted")
+                            : complete(goal, State.STAGED, null));
+            return;
+        }
+        Changes left = versions.checkLive(version, status.isLive(), downloaderOf(version));
+        if (left.isEmpty()) status.show(goal, complete(goal, State.LIVE, null));
+        else if (left.edited().isEmpty())
+            showProblem(goal, SubscriberProgress.waiting(Reasons.missing(left, version.number())));
+        else showProblem(goal, SubscriberProgress.failed(Reasons.edited(left, folder.current())));
+    }
+
+    /** Tells the user once, although the problem is found at every check. */
+    private void showProblem(Goal goal, SubscriberProgress problem) {
+        if (!problem.equals(status.snapshot().progress()))
+            context.notices().accept(reference + ": " + problem.reason());
+        status.show(goal, problem);
+    }
+
+    private SubscriberProgress complete(Goal goal, State state, @Nullable String reason) {
+        long size = goal.version().size();
+        return new SubscriberProgress(
+                state, size, size, 0, receivedCounter == goal.counter() ? receivedBytes : 0, reason);
+    }
+
+    private void countReceived(Goal goal, long bytes) {
+        receivedBytes = bytes + (receivedCounter == goal.counter() ? receivedBytes : 0);
+        receivedCounter = goal.counter();
+    }
+
+    private void fail(Goal goal, String reason) {
+        failure = FolderRecord.Failure.of(goal.counter(), goal.attempt(), subscription, reason);
+        context.notices()
+                .accept("the update of " + path + " to " + goal.version().reference() + " failed: " + reason);
+        status.show(goal, SubscriberProgress.failed(reason));
+    }
+
+    /** Shows the failure of this try, and returns whether there is one. */
+    private boolean showsFailure(Goal goal) {
+        FolderRecord.Failure held = failure;
+        if (held == null || !held.holdsFor(goal, subscription)) return false;
+        status.show(goal, SubscriberProgress.failed(held.reason()));
+        return true;
+    }
+
+    private SubscribedFolder open() throws AgentException, IOException {
+        if (subscription.pattern().name() == null) SubscribedFolder.requireOwnOrAbsent(path);
+        SubscribedFolder folder = SubscribedFolder.open(path, artifact);
+        context.known().remember(subscription);
+        return folder;
+    }
+
+    private KeptVersions versionsIn(SubscribedFolder folder) {
+        return new KeptVersions(
+                folder,
+                subscription,
+                new VersionStore(folder, subscription, context, contents),
+                status,
+                context.notices());
+    }
+}

@@ -1,0 +1,198 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
+import dev.fileswarm.agent.tracker.Assignment;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The newest goal of a {@link Follower} and its progress, shared between its thread and the others. Thread-safe. */
+final class FollowerStatus {
+    /**
+     * A consistent view.
+     *
+     * @param goal null while the tag is unknown
+     * @param refused the tracker's last assignment if it failed verification; the progress then says why
+     * @param importedBytes what has come from other sites since the goal's tag move
+     */
+    record Snapshot(
+            @Nullable Goal goal,
+            @Nullable Assignment refused,
+            SubscriberProgress progress,
+            List<Leftover> leftovers,
+            long importedBytes) {}
+
+    private final Runnable onChange;
+
+    @GuardedBy("this")
+    private Runnable goalWatcher = () -> {};
+
+    @GuardedBy("this")
+    private @Nullable Goal goal;
+
+    /** Whether the follower has yet to take up the newest goal. */
+    @GuardedBy("this")
+    private boolean isNew;
+
+    @GuardedBy("this")
+    private SubscriberProgress progress = SubscriberProgress.waiting(null);
+
+    @GuardedBy("this")
+    private @Nullable Assignment refused;
+
+    @GuardedBy("this")
+    private String refusal = "";
+
+    @GuardedBy("this")
+    private boolean isStopping;
+
+    @GuardedBy("this")
+    private long importedBytes;
+
+    @GuardedBy("this")
+    private List<Leftover> leftovers = List.of();
+
+    /** Names the missing files while they are being restored; otherwise null. */
+    @GuardedBy("this")
+    private @Nullable String restoring;
+
+    /**
+     * Starts without a goal.
+     *
+     * @param onChange hears of changes that should be reported at once; must not block
+     */
+    FollowerStatus(Runnable onChange) {
+        this.onChange = onChange;
+    }
+
+    /** Sets the goal, or clears it if the tag does not exist. */
+    synchronized void assign(@Nullable Goal next) {
+        if (refused == null && Objects.equals(next, goal)) return;
+        // The tracker counts a subscriber as waiting until it has reported on a move.
+        boolean isNewMove = next != null && goal != null && next.counter() > goal.counter();
+        refused = null;
+        if (next == null || goal == null || !next.isSameTry(goal)) progress = SubscriberProgress.waiting(null);
+        if (next == null || goal == null || next.counter() != goal.counter()) importedBytes = 0;
+        goal = next;
+        isNew = true;
+        goalChanged();
+        if (!isNewMove) onChange.run();
+    }
+
+    /** Makes the follower take up its goal again. Until then it does not count as live. */
+    synchronized void reconsider() {
+        if (isLive()) set(SubscriberProgress.waiting(null));
+        isNew = true;
+        goalChanged();
+    }
+
+    /** A first attempt counts as downloading: a watcher takes a subscriber that waits with a reason for one without a source. */
+    synchronized void beginRestoring(String reason) {
+        restoring = reason;
+        boolean isWaiting = progress.state() == SubscriberProgress.State.WAITING;
+        if (goal != null && (isLive() || (isWaiting && !reason.equals(progress.reason()))))
+            set(new SubscriberProgress(
+                    SubscriberProgress.State.DOWNLOADING, 0, goal.version().size(), 0, 0, reason));
+    }
+
+    synchronized void endRestoring() {
+        restoring = null;
+    }
+
+    synchronized void showLeftovers(List<Leftover> next) {
+        leftovers = List.copyOf(next);
+    }
+
+    /** Records an assignment that failed verification, which leaves the goal as it is. Returns whether that is news. */
+    synchronized boolean refuse(Assignment assignment, String reason) {
+        boolean isNews = refused == null || !reason.equals(refusal);
+        refused = assignment;
+        refusal = reason;
+        onChange.run();
+        return isNews;
+    }
+
+    synchronized void stop() {
+        isStopping = true;
+        goalChanged();
+    }
+
+    /** Runs an action now and whenever the goal changes, in place of the previous action. It must not block. */
+    synchronized void watchGoal(Runnable action) {
+        goalWatcher = action;
+        action.run();
+    }
+
+    @GuardedBy("this")
+    private void goalChanged() {
+        notifyAll();
+        goalWatcher.run();
+    }
+
+    synchronized boolean isStopping() {
+        return isStopping;
+    }
+
+    /** Waits for a goal that has not been taken up, or returns the same one after the pause. Empty once the follower is to stop. */
+    synchronized Optional<Goal> awaitGoal(Duration pause) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + pause.toNanos();
+        while (!isStopping && (goal == null || (!isNew && deadlineNanos - System.nanoTime() > 0))) {
+            if (goal == null) wait();
+            else TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+        }
+        isNew = false;
+        return isStopping ? Optional.empty() : Optional.ofNullable(goal);
+    }
+
+    synchronized boolean isNewest(Goal pursued) {
+        return !isStopping && pursued.equals(goal);
+    }
+
+    synchronized boolean needs(ArtifactVersion version) {
+        return !isStopping && goal != null && (goal.needs(version) || (restoring != null && !isNew));
+    }
+
+    /** Shows the progress towards a goal, unless that has been superseded or is to be reconsidered. */
+    synchronized void show(Goal pursued, SubscriberProgress next) {
+        if (pursued.equals(goal) && !isNew) set(next);
+    }
+
+    /** Shows the progress of a download, which serves every goal that needs its version. */
+    synchronized void showDownload(ArtifactVersion version, SubscriberProgress next) {
+        if (restoring == null && needs(version)) set(next);
+    }
+
+    synchronized void countImported(ArtifactVersion version, long bytes) {
+        if (needs(version)) importedBytes = Math.max(0, importedBytes + bytes);
+    }
+
+    /** Whether the newest goal is shown as live. */
+    synchronized boolean isLive() {
+        return progress.state() == SubscriberProgress.State.LIVE;
+    }
+
+    @GuardedBy("this")
+    private void set(SubscriberProgress next) {
+        boolean isOtherState = next.state() != progress.state();
+        // The start of a download can wait for the next periodic report, before which a small update is live.
+        boolean isStart = progress.equals(SubscriberProgress.waiting(null))
+                && next.state() == SubscriberProgress.State.DOWNLOADING;
+        progress = next;
+        if (isOtherState && !isStart) onChange.run();
+    }
+
+    synchronized Snapshot snapshot() {
+        return new Snapshot(
+                goal,
+                refused,
+                refused == null ? progress : SubscriberProgress.failed(refusal),
+                leftovers,
+                importedBytes);
+    }
+}

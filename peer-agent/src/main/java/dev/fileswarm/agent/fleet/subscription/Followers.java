@@ -1,0 +1,132 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.TagPattern;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.Subscription;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The followers of the current subscriptions, one for each artifact and tag. Thread-safe. */
+final class Followers {
+    private static final Logger log = LoggerFactory.getLogger(Followers.class);
+
+    /** A wildcard lets its owner decide how many artifacts there are. */
+    static final int MAX_FOLLOWERS = 1_000;
+
+    private final Follower.Context context;
+
+    /** Changed under the lock of this object. */
+    private final Map<Reference, Follower> followers = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
+    private Map<TagPattern, Subscription> subscriptions = Map.of();
+
+    Followers(Follower.Context context) {
+        this.context = context;
+    }
+
+    List<Follower> all() {
+        return List.copyOf(followers.values());
+    }
+
+    /**
+     * Follows exactly these subscriptions from now on.
+     *
+     * @param retried a subscription whose failed artifacts are to try again, and whose others are checked; null for none
+     */
+    synchronized void follow(List<Subscription> wanted, @Nullable Subscription retried) throws InterruptedException {
+        subscriptions = wanted.stream().collect(Collectors.toMap(Subscription::pattern, subscription -> subscription));
+        for (Follower follower : all()) {
+            Subscription now = subscriptionFor(follower.reference());
+            boolean hasFailed = follower.status().snapshot().progress().state() == SubscriberProgress.State.FAILED;
+            boolean isRetried = hasFailed && follower.subscription().equals(retried);
+            if (follower.subscription().equals(now) && !isRetried) {
+                if (follower.subscription().equals(retried)) follower.status().reconsider();
+                continue;
+            }
+            follower.status().stop();
+            follower.awaitStop();
+            followers.remove(follower.reference());
+            if (now == null || !now.folder().equals(follower.subscription().folder())) follower.discardUnfinished();
+        }
+        for (Subscription subscription : wanted) {
+            for (ArtifactName name : knownArtifacts(subscription)) {
+                Reference reference = subscription.pattern().of(name);
+                if (subscription.equals(subscriptionFor(reference)))
+                    start(subscription, reference, subscription.equals(retried));
+            }
+        }
+    }
+
+    /** Returns the follower of a tag, which is started if a wildcard covers it. Empty if no subscription does. */
+    synchronized Optional<Follower> of(Reference reference) {
+        Subscription subscription = subscriptionFor(reference);
+        if (subscription != null) start(subscription, reference, /* isRetry= */ false);
+        return Optional.ofNullable(followers.get(reference));
+    }
+
+    /** A subscription by name takes precedence over a wildcard. */
+    @GuardedBy("this")
+    private @Nullable Subscription subscriptionFor(Reference reference) {
+        TagPattern named = TagPattern.parse(reference.toString());
+        return subscriptions.getOrDefault(named, subscriptions.get(named.wildcard()));
+    }
+
+    @GuardedBy("this")
+    private void start(Subscription subscription, Reference reference, boolean isRetry) {
+        if (followers.containsKey(reference)) return;
+        if (followers.size() >= MAX_FOLLOWERS && subscription.pattern().name() == null) {
+            log.warn("{} is not followed: this machine already follows {} artifacts", reference, MAX_FOLLOWERS);
+            return;
+        }
+        followers.put(reference, Follower.start(subscription, reference.name(), context, isRetry));
+    }
+
+    /** The artifact that a subscription names, or those that its wildcard has covered before. */
+    static List<ArtifactName> knownArtifacts(Subscription subscription) {
+        ArtifactName name = subscription.pattern().name();
+        if (name != null) return List.of(name);
+        try (Stream<Path> children = Files.list(subscription.folderPath())) {
+            return children.sorted()
+                    .flatMap(child -> artifactIn(child, subscription).stream())
+                    .toList();
+        } catch (IOException | UncheckedIOException e) {
+            return List.of(); // the tracker names them too, and their followers report what is wrong with the folder
+        }
+    }
+
+    private static Optional<ArtifactName> artifactIn(Path child, Subscription subscription) {
+        try {
+            return SubscribedFolder.read(child)
+                    .map(state -> Reference.parse(state.artifact()))
+                    .filter(held -> subscription.pattern().owner().equals(held.owner()))
+                    .map(Reference::name)
+                    .filter(name -> child.endsWith(name.value()));
+        } catch (AgentException | IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Stops all followers, and keeps their unfinished downloads. */
+    synchronized void close() throws InterruptedException {
+        subscriptions = Map.of();
+        all().forEach(follower -> follower.status().stop());
+        for (Follower follower : all()) follower.awaitStop();
+        followers.clear();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.Subscription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a subscription's command after a switch. What the publisher chose reaches the command only as environment variables. */
+final class Hook {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration STOP_NOTICE_TIMEOUT = Duration.ofSeconds(3);
+
+    private final Subscription subscription;
+    private final Reference reference;
+    private final BooleanSupplier isStopping;
+
+    /**
+     * Prepares the hook of one artifact.
+     *
+     * @param isStopping ends a running command when it becomes true
+     */
+    Hook(Subscription subscription, Reference reference, BooleanSupplier isStopping) {
+        this.subscription = subscription;
+        this.reference = reference;
+        this.isStopping = isStopping;
+    }
+
+    /**
+     * Runs the command, if there is one and the switch leads to a version, and returns why it failed.
+     *
+     * @throws CancellationException if it was ended because the subscription or the agent stops
+     */
+    Optional<String> run(SubscribedFolder folder, FolderRecord.Switch change) throws InterruptedException {
+        String command = subscription.onUpdate();
+        Long version = change.to();
+        if (command == null || version == null) return Optional.empty();
+        try {
+            if (!change.isRevert()) Files.deleteIfExists(folder.hookLog());
+            HookLog log = new HookLog(folder.hookLog());
+            HookProcess process = start(command, folder, version, change.from(), log);
+            Optional<String> problem = await(process, log);
+            if (problem.isEmpty()) return problem;
+            String output = log.tail();
+            if (!change.isRevert()) process.terminate(); // nothing of the failed version may act after the revert
+            return Optional.of("the hook " + problem.get() + (output.isEmpty() ? "" : ": " + output));
+        } catch (IOException e) {
+            return Optional.of("the hook could not be run: " + e.getMessage());
+        }
+    }
+
+    private HookProcess start(String command, SubscribedFolder folder, long version, @Nullable Long former, HookLog log)
+            throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command)
+                .directory(folder.path().toFile())
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.redirect());
+        // A hook's output goes to the tracker, where other members read it.
+        builder.environment().keySet().removeAll(Set.of("FILESWARM_JOIN_LINK", "FILESWARM_OPERATOR_TOKEN"));
+        builder.environment()
+                .putAll(Map.of(
+                        "FILESWARM_ARTIFACT",
+                        reference.owner() + "/" + reference.name(),
+                        "FILESWARM_TAG",
+                        reference.selector().toString(),
+                        "FILESWARM_VERSION",
+                        "v" + version,
+                        "FILESWARM_PREVIOUS_VERSION",
+                        former == null ? "" : "v" + former,
+                        "FILESWARM_PATH",
+                        folder.current().toString()));
+        return new HookProcess(builder);
+    }
+
+    private Optional<String> await(HookProcess run, HookLog log) throws IOException, InterruptedException {
+        Process process = run.shell();
+        long startNanos = System.nanoTime();
+        try {
+            while (!process.waitFor(POLL_INTERVAL)) {
+                if (isStopping.getAsBoolean()) throw new CancellationException("the subscription stops");
+                if (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos)
+                        >= subscription.hookTimeoutSeconds()) {
+                    return Optional.of("timed out after " + subscription.hookTimeoutSeconds() + " s");
+                }
+                log.emptyIfTooLarge();
+            }
+        } finally {
+            if (process.isAlive()) run.terminate();
+        }
+        if (process.exitValue() == 0) return Optional.empty();
+        // Ctrl-C or a service manager may signal the command together with the agent. That is no failure of the
+        // version.
+        if (wasSignalled(process) && stopsSoon()) throw new CancellationException("the agent stops");
+        return Optional.of("exited with status " + process.exitValue());
+    }
+
+    private static boolean wasSignalled(Process process) {
+        return process.exitValue() > 128;
+    }
+
+    private boolean stopsSoon() throws InterruptedException {
+        long startNanos = System.nanoTime();
+        while (!isStopping.getAsBoolean() && System.nanoTime() - startNanos < STOP_NOTICE_TIMEOUT.toNanos())
+            Thread.sleep(POLL_INTERVAL);
+        return isStopping.getAsBoolean();
+    }
+}

@@ -1,0 +1,76 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.service.Subscription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Remembers in the home which subscriptions' folders have been set up. A known folder without its {@code .fileswarm} is
+ * probably the mount point of a missing disk, and must not be filled. Thread-safe.
+ */
+final class KnownFolders {
+    private static final Logger log = LoggerFactory.getLogger(KnownFolders.class);
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private final Path file;
+
+    /** Changed under the lock of this object. It is read without, so that a hung disk blocks only its own subscription. */
+    private final Set<String> folders = new ConcurrentSkipListSet<>();
+
+    KnownFolders(Path home) {
+        this.file = home.resolve("subscribed-folders.json");
+        try {
+            if (Files.exists(file))
+                folders.addAll(JSON.readerForListOf(String.class).<List<String>>readValue(Files.readAllBytes(file)));
+        } catch (IOException | JacksonException e) {
+            log.warn("cannot read {}, which is written anew: {}", file, e.getMessage());
+        }
+    }
+
+    boolean hasLostState(Subscription subscription) {
+        return folders.contains(subscription.folder()) && !Files.isDirectory(marker(subscription));
+    }
+
+    /** Sets the folder up, unless it is known. */
+    void remember(Subscription subscription) {
+        if (!folders.contains(subscription.folder())) setUp(subscription);
+    }
+
+    /** Sets the folder up, even if it has lost its state. */
+    synchronized void setUp(Subscription subscription) {
+        try {
+            PrivateFiles.createFolder(marker(subscription));
+            if (folders.add(subscription.folder())) save();
+        } catch (IOException e) {
+            log.warn("cannot mark {} as subscribed: {}", subscription.folder(), e.getMessage());
+        }
+    }
+
+    /** Forgets the folders of all other subscriptions. */
+    synchronized void retain(List<Subscription> subscriptions) {
+        if (folders.retainAll(subscriptions.stream().map(Subscription::folder).toList())) save();
+    }
+
+    @GuardedBy("this")
+    private void save() {
+        try {
+            PrivateFiles.write(file, JSON.writeValueAsString(folders) + "\n");
+        } catch (IOException e) {
+            log.warn("cannot record the subscribed folders: {}", e.getMessage());
+        }
+    }
+
+    private static Path marker(Subscription subscription) {
+        return subscription.folderPath().resolve(SubscribedFolder.OWN_FOLDER);
+    }
+}

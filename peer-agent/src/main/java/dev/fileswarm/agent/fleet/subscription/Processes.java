@@ -1,0 +1,83 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads what Linux's {@code /proc} shows this account about other processes. Elsewhere it finds nothing. */
+final class Processes {
+    // Positions in /proc/PID/stat, after the command's name.
+    private static final int STATE = 0;
+    private static final int SESSION = 3;
+
+    private Processes() {}
+
+    /** A zombie is not running. In a container without an init process, an orphan stays one for ever. */
+    static boolean isRunning(ProcessHandle process) {
+        return process.isAlive() && !statField(process, STATE).equals("Z");
+    }
+
+    static boolean isInSession(ProcessHandle process, long session) {
+        return statField(process, SESSION).equals(Long.toString(session));
+    }
+
+    /** Whether the process was started with this environment variable. */
+    static boolean hasVariable(ProcessHandle process, String name, String value) {
+        return List.of(read(process, "environ").split("\0")).contains(name + "=" + value);
+    }
+
+    /** Names another process that runs from the folder, works in it, has one of its files open, or was given its path. */
+    static Optional<String> findUser(Path folder) throws IOException {
+        if (!Files.exists(folder)) return Optional.empty();
+        Path real = folder.toRealPath();
+        return ProcessHandle.allProcesses()
+                .filter(process -> !process.equals(ProcessHandle.current()) && uses(process, real))
+                .findFirst()
+                .map(process -> "process " + process.pid() + " ("
+                        + read(process, "comm").strip() + ")");
+    }
+
+    private static boolean uses(ProcessHandle process, Path folder) {
+        String commandLine = read(process, "cmdline");
+        if (commandLine.isEmpty()) return false; // a kernel thread or a zombie
+        Stream<Path> descriptors = Stream.ofNullable(
+                        entry(process, "fd").toFile().listFiles())
+                .flatMap(Stream::of)
+                .map(File::toPath);
+        return Stream.concat(Stream.of(entry(process, "cwd"), entry(process, "exe")), descriptors)
+                        .anyMatch(link -> leadsInto(link, folder))
+                || commandLine.contains(folder + "/")
+                || read(process, "maps").contains(folder + "/");
+    }
+
+    private static boolean leadsInto(Path link, Path folder) {
+        try {
+            return Files.readSymbolicLink(link).startsWith(folder);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static String statField(ProcessHandle process, int position) {
+        String stat = read(process, "stat");
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+        return position < fields.length ? fields[position] : "";
+    }
+
+    private static String read(ProcessHandle process, String name) {
+        try {
+            return new String(Files.readAllBytes(entry(process, name)), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return ""; // it has ended, or belongs to another account
+        }
+    }
+
+    private static Path entry(ProcessHandle process, String name) {
+        return Path.of("/proc", Long.toString(process.pid()), name);
+    }
+}

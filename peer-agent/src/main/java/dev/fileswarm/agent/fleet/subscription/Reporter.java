@@ -1,0 +1,101 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.tracker.Assignment;
+import dev.fileswarm.agent.tracker.SubscriberReport;
+import dev.fileswarm.agent.tracker.SubscriptionClient;
+import dev.fileswarm.agent.tracker.TrackerLoop;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/** Tells the tracker how the followers stand: the start and progress of a download once a second, and other changes at once. Thread-safe. */
+final class Reporter {
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
+
+    /** Repairs what a tracker has lost. */
+    private static final Duration RESEND_INTERVAL = Duration.ofMinutes(1);
+
+    private final SubscriptionClient tracker;
+    private final Artifacts artifacts;
+    private final Followers followers;
+    private final TrackerLoop loop;
+    private final AtomicBoolean mustResend = new AtomicBoolean();
+
+    // Used by the loop's thread only.
+    private Set<SubscriberReport> sent = Set.of();
+    private long resentNanos = System.nanoTime();
+
+    /** Takes the semaphore that the followers release when a state has changed. */
+    Reporter(SubscriptionClient tracker, Artifacts artifacts, Followers followers, Semaphore changes) {
+        this.loop = new TrackerLoop("report subscriptions", PROGRESS_INTERVAL, changes, this::report);
+        this.tracker = tracker;
+        this.artifacts = artifacts;
+        this.followers = followers;
+    }
+
+    TrackerLoop loop() {
+        return loop;
+    }
+
+    /** Sends every state again, as a tracker needs after it has learnt the subscriptions anew. */
+    void resend() {
+        mustResend.set(true);
+        loop.wake();
+    }
+
+    private void report() throws IOException {
+        if (mustResend.getAndSet(false) || System.nanoTime() - resentNanos > RESEND_INTERVAL.toNanos()) {
+            sent = Set.of();
+            resentNanos = System.nanoTime();
+        }
+        Set<SubscriberReport> reports = new HashSet<>();
+        for (Follower follower : followers.all()) reportOf(follower).ifPresent(reports::add);
+        List<SubscriberReport> changed =
+                reports.stream().filter(report -> !sent.contains(report)).toList();
+        // A request that fails may still have arrived, so the earlier reports that it replaces no longer count as sent.
+        sent = sent.stream().filter(reports::contains).collect(Collectors.toSet());
+        tracker.report(changed);
+        sent = reports;
+    }
+
+    /** A tracker that was restored from a backup learns from a refusal which version numbers it has forgotten. */
+    private Optional<SubscriberReport> reportOf(Follower follower) throws IOException {
+        FollowerStatus.Snapshot status = follower.status().snapshot();
+        Assignment refused = status.refused();
+        if (refused != null) {
+            return Optional.of(reportOf(follower, refused.move().counter(), refused.attempt(), status.progress())
+                    .withOptional(artifacts.highestNumber(follower.reference()), null));
+        }
+        return Optional.ofNullable(status.goal())
+                .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), status.progress())
+                        .withOptional(null, status.importedBytes()));
+    }
+
+    private static SubscriberReport reportOf(
+            Follower follower, long counter, int attempt, SubscriberProgress progress) {
+        Reference reference = follower.reference();
+        return new SubscriberReport(
+                Objects.requireNonNull(reference.owner()),
+                reference.name(),
+                reference.selector().toString(),
+                counter,
+                attempt,
+                progress.state().toString(),
+                SubscribedFolder.linkedVersion(follower.path()).orElse(null),
+                progress.bytesDone(),
+                progress.bytesTotal(),
+                progress.bytesPerSecond(),
+                progress.bytesReceived(),
+                progress.reason() == null ? null : Reasons.forTracker(progress.reason()));
+    }
+}

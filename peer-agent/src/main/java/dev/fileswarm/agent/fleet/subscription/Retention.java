@@ -1,0 +1,93 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.fleet.subscription.FolderRecord.Condition;
+import dev.fileswarm.agent.fleet.subscription.FolderRecord.Version;
+import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Removes versions from a subscribed folder. Not thread-safe. */
+final class Retention {
+    private final SubscribedFolder folder;
+    private final int keep;
+    private final VersionStore store;
+
+    Retention(SubscribedFolder folder, int keep, VersionStore store) {
+        this.folder = folder;
+        this.keep = keep;
+        this.store = store;
+    }
+
+    /** Deletes the unfinished downloads of all but the wanted versions. */
+    void discardUnfinished(Set<Long> wanted) throws IOException, InterruptedException {
+        for (Version version : folder.state().versions()) {
+            if (version.condition() == Condition.INCOMPLETE && !wanted.contains(version.number())) remove(version);
+        }
+    }
+
+    boolean hasSurplus(Set<Long> wanted) {
+        return !folder.state().surplus(keep, wanted).isEmpty();
+    }
+
+    /** Applies the retention rule, and returns what it had to leave. That is tried again next time. */
+    List<Leftover> prune(Set<Long> wanted) throws IOException, InterruptedException {
+        List<Leftover> leftovers = new ArrayList<>();
+        for (Version version : folder.state().surplus(keep, wanted)) {
+            Path path = folder.folderOf(version.number());
+            Optional<String> user =
+                    version.condition() == Condition.COMPLETE ? Processes.findUser(path) : Optional.empty();
+            Optional<String> reason = user.map(process -> process + " uses it");
+            try {
+                if (user.isEmpty()) reason = remove(version);
+            } catch (IOException e) {
+                reason = Optional.of("it cannot be removed: " + Reasons.of(e));
+            }
+            if (reason.isPresent())
+                leftovers.add(new Leftover(path.toString(), sizeOf(path), user.isPresent(), reason.get()));
+        }
+        return leftovers;
+    }
+
+    /** Returns why the version's folder stays. */
+    private Optional<String> remove(Version version) throws IOException, InterruptedException {
+        if (SubscribedFolder.linkedVersion(folder.path()).equals(Optional.of(version.number())))
+            return Optional.of("current points to it");
+        store.discardPartialData(version);
+        try (VersionFiles files = store.filesOf(version)) {
+            if (files != null) files.delete();
+        }
+        store.stopServing(version);
+        boolean isGone = VersionFiles.deleteIfEmpty(folder.folderOf(version.number()));
+        folder.save(
+                isGone
+                        ? folder.state().without(version.number())
+                        : folder.state().with(version.in(Condition.REMNANT)));
+        return isGone ? Optional.empty() : Optional.of("it has files that Fileswarm cannot tell to be its own");
+    }
+
+    private static long sizeOf(Path path) throws IOException {
+        AtomicLong bytes = new AtomicLong();
+        Files.walkFileTree(path, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (attributes.isRegularFile()) bytes.addAndGet(attributes.size());
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) {
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return bytes.get();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+
+/** The errors that users get when they manage subscriptions. */
+final class SubscriptionErrors {
+    private SubscriptionErrors() {}
+
+    static AgentException of(TrackerException failure) {
+        if (failure instanceof TrackerProblemException problem && problem.is(ProblemCode.NOT_FOUND)) {
+            return new AgentException(
+                    ErrorCode.ROLLOUTS_UNSUPPORTED,
+                    "the tracker's release does not support subscriptions",
+                    "ask its operator to upgrade it");
+        }
+        return TrackerProblems.of(failure);
+    }
+
+    static AgentException notFound(String word) {
+        return new AgentException(
+                ErrorCode.SUBSCRIPTION_NOT_FOUND,
+                "no such subscription: \"" + word + "\"",
+                "list them: fileswarm subscriptions");
+    }
+
+    static AgentException configured(Subscription subscription) {
+        return new AgentException(
+                ErrorCode.SUBSCRIPTION_CONFLICT,
+                "the subscription to " + subscription.reference() + " in " + subscription.folder()
+                        + " is set in config.toml",
+                "edit that file, and restart the agent");
+    }
+
+    static AgentException conflict(Subscription existing) {
+        return new AgentException(
+                ErrorCode.SUBSCRIPTION_CONFLICT,
+                "this machine already keeps " + existing.reference() + " in " + existing.folder(),
+                "a tag has one folder, and a folder one artifact; to change that, first run: fileswarm unsubscribe "
+                        + ShellWord.of(existing.reference()));
+    }
+
+    /** Takes the word by which {@code unsubscribe} finds the hidden subscription. */
+    static AgentException hidden(Subscription stored, String word) {
+        return new AgentException(
+                ErrorCode.SUBSCRIPTION_CONFLICT,
+                "this would replace the stored subscription to " + stored.reference() + " in " + stored.folder()
+                        + ", which an entry in config.toml hides",
+                "to give it up, first run: fileswarm unsubscribe " + ShellWord.of(word));
+    }
+}

@@ -1,0 +1,189 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.TagPattern;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The subscriptions of a home: those from its settings, and those that commands have stored in {@code subscriptions.json}.
+ * An entry of the settings hides a stored one with its pattern or its folder.
+ */
+public record SubscriptionList(List<Subscription> configured, List<Subscription> stored) {
+    private static final String FILE_NAME = "subscriptions.json";
+    private static final int FORMAT = 1;
+    private static final JsonMapper JSON =
+            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+
+    private record Contents(int format, List<Subscription> subscriptions) {
+        Contents {
+            subscriptions = List.copyOf(subscriptions);
+        }
+    }
+
+    /** Reads the stored subscriptions. The file is replaced atomically, so an agent may be running. */
+    public static SubscriptionList load(Path home, List<Subscription> configured) throws AgentException, IOException {
+        Path file = home.resolve(FILE_NAME);
+        if (!Files.exists(file)) return new SubscriptionList(configured, List.of());
+        String problem;
+        try {
+            Contents contents = JSON.readValue(Files.readAllBytes(file), Contents.class);
+            if (contents != null && contents.format() == FORMAT)
+                return new SubscriptionList(configured, contents.subscriptions());
+            problem = " is of another release";
+        } catch (JacksonException e) {
+            problem = " is damaged";
+        }
+        throw new AgentException(
+                ErrorCode.FILE_UNREADABLE, file + problem, "restore it, or delete it and subscribe again");
+    }
+
+    /** Whether the home has ever had a subscription, so that the tracker may know of one. */
+    static boolean wasSaved(Path home) {
+        return Files.exists(home.resolve(FILE_NAME));
+    }
+
+    void save(Path home) throws IOException {
+        PrivateFiles.write(home.resolve(FILE_NAME), JSON.writeValueAsString(new Contents(FORMAT, stored)) + "\n");
+    }
+
+    /** The subscriptions in effect, by reference. */
+    List<Subscription> all() {
+        Stream<Subscription> visible = stored.stream().filter(own -> !isHidden(own));
+        return Stream.concat(configured.stream(), visible)
+                .sorted(Comparator.comparing(Subscription::reference))
+                .toList();
+    }
+
+    private boolean isHidden(Subscription own) {
+        return configured.stream().anyMatch(own::conflictsWith);
+    }
+
+    /** The stored subscriptions that an entry of the settings hides. */
+    private List<Subscription> hiddenBy(Subscription subscription) {
+        return stored.stream()
+                .filter(own -> configured.contains(subscription)
+                        && own.conflictsWith(subscription)
+                        && !own.equals(subscription))
+                .toList();
+    }
+
+    /** Adds a subscription, in place of one to the same artifacts in the same folder. */
+    SubscriptionList with(Subscription added) throws AgentException {
+        if (configured.contains(added)) return this;
+        for (Subscription other : all()) {
+            if (!other.conflictsWith(added)) continue;
+            if (configured.contains(other)) throw SubscriptionErrors.configured(other);
+            boolean isReplaced =
+                    other.folder().equals(added.folder()) && other.pattern().hasArtifactsOf(added.pattern());
+            if (!isReplaced) throw SubscriptionErrors.conflict(other);
+        }
+        for (Subscription hidden : stored) {
+            if (isHidden(hidden) && hidden.conflictsWith(added))
+                throw SubscriptionErrors.hidden(
+                        hidden,
+                        configured.stream().anyMatch(other -> other.folder().equals(hidden.folder()))
+                                ? hidden.reference()
+                                : hidden.folder());
+        }
+        return new SubscriptionList(
+                configured,
+                Stream.concat(stored.stream().filter(other -> !other.conflictsWith(added)), Stream.of(added))
+                        .toList());
+    }
+
+    SubscriptionList without(Subscription removed) {
+        return new SubscriptionList(
+                configured,
+                stored.stream().filter(other -> !other.equals(removed)).toList());
+    }
+
+    /** Finds the stored subscription with a pattern or a folder. A pattern without a tag will do if only one tag is followed. */
+    Subscription findStored(String referenceOrFolder) throws AgentException {
+        List<Subscription> matches = matching(referenceOrFolder);
+        if (matches.size() != 1) throw SubscriptionErrors.notFound(referenceOrFolder);
+        if (configured.contains(matches.getFirst())) throw SubscriptionErrors.configured(matches.getFirst());
+        return matches.getFirst();
+    }
+
+    private List<Subscription> matching(String word) {
+        try {
+            if (word.startsWith("/"))
+                return where(other -> other.folderPath().equals(Path.of(word).normalize()));
+            TagPattern pattern = TagPattern.parse(word);
+            List<Subscription> exact = where(other -> other.pattern().equals(pattern));
+            return exact.isEmpty() && !word.contains(":")
+                    ? where(other -> other.pattern().hasArtifactsOf(pattern))
+                    : exact;
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
+    /** Hidden subscriptions match only if none in effect does. */
+    private List<Subscription> where(Predicate<Subscription> condition) {
+        List<Subscription> inEffect = all().stream().filter(condition).toList();
+        return inEffect.isEmpty() ? stored.stream().filter(condition).toList() : inEffect;
+    }
+
+    /** Describes the subscriptions by their folders alone, for a home whose agent is not following them. */
+    public List<SubscriptionStatus> statusesOnDisk() {
+        SubscriberProgress idle = SubscriberProgress.waiting("the agent is not running; start it: fileswarm peer");
+        List<SubscriptionStatus> statuses = new ArrayList<>();
+        for (Subscription subscription : all()) {
+            List<ArtifactName> names = Followers.knownArtifacts(subscription);
+            if (names.isEmpty()) statuses.add(emptyStatus(subscription, idle));
+            for (ArtifactName name : names) statuses.add(status(subscription, name, null, idle, List.of()));
+        }
+        return statuses;
+    }
+
+    SubscriptionStatus status(
+            Subscription subscription,
+            ArtifactName name,
+            @Nullable Long wanted,
+            SubscriberProgress progress,
+            List<SubscriptionStatus.Leftover> leftovers) {
+        Path folder = subscription.folderOf(name);
+        return new SubscriptionStatus(
+                subscription,
+                configured.contains(subscription),
+                subscription.pattern().of(name).toString(),
+                folder.toString(),
+                SubscribedFolder.linkedVersion(folder).orElse(null),
+                wanted,
+                progress,
+                leftovers,
+                hiddenBy(subscription));
+    }
+
+    /** The status of a wildcard that covers nothing yet. */
+    SubscriptionStatus emptyStatus(Subscription subscription, SubscriberProgress progress) {
+        return new SubscriptionStatus(
+                subscription,
+                configured.contains(subscription),
+                subscription.reference(),
+                subscription.folder(),
+                null,
+                null,
+                progress,
+                List.of(),
+                hiddenBy(subscription));
+    }
+}

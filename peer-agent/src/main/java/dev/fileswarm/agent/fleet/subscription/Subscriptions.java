@@ -1,0 +1,265 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.TagPattern;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.tracker.FeedEvent;
+import dev.fileswarm.agent.tracker.FeedListener;
+import dev.fileswarm.agent.tracker.SubscriptionClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import java.io.IOException;
+import java.nio.file.AccessMode;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The subscriptions of an agent. They are followed from {@link #start}, or from the first change. Thread-safe. */
+public final class Subscriptions implements SubscriptionsService, FeedListener, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Subscriptions.class);
+    private static final int MAX_DOWNLOADS = 4;
+
+    private final Path home;
+    private final Artifacts artifacts;
+    private final KnownFolders known;
+    private final Followers followers;
+    private final Reporter reporter;
+    private final TrackerSync sync;
+
+    /** Changed under the lock of this object. */
+    private volatile SubscriptionList list;
+
+    private volatile boolean isFollowing;
+
+    /** For a subscription that may be mistyped, a question that names a similar artifact or tag. */
+    private final Map<TagPattern, String> hints = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
+    private boolean isClosed;
+
+    /**
+     * Loads the subscriptions of a home, but follows none.
+     *
+     * @param configured those of the settings
+     * @param notices receives a line for the user when a version goes live or fails
+     */
+    public Subscriptions(
+            Path home,
+            List<Subscription> configured,
+            SubscriptionClient tracker,
+            Artifacts artifacts,
+            TreeAccess trees,
+            Consumer<String> notices)
+            throws AgentException, IOException {
+        this.home = home;
+        this.artifacts = artifacts;
+        this.list = SubscriptionList.load(home, configured);
+        this.known = new KnownFolders(home);
+        Semaphore changes = new Semaphore(0);
+        this.followers = new Followers(new Follower.Context(
+                trees, artifacts, known, new Semaphore(MAX_DOWNLOADS, /* fair= */ true), notices, changes::release));
+        this.reporter = new Reporter(tracker, artifacts, followers, changes);
+        this.sync = new TrackerSync(tracker, artifacts, followers, reporter, notices);
+    }
+
+    /** Starts to follow the subscriptions. A home that has never had one makes no call to the tracker. */
+    public synchronized void start() {
+        if (isClosed || (list.all().isEmpty() && !SubscriptionList.wasSaved(home))) return;
+        try {
+            follow(list, null);
+            if (!SubscriptionList.wasSaved(home)) list.save(home);
+        } catch (IOException e) {
+            log.warn("cannot record that this home has subscriptions: {}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        startLoops();
+    }
+
+    /** Whether there are subscriptions that need the agent to stay. */
+    public boolean needsAgent() {
+        return isFollowing && !list.all().isEmpty();
+    }
+
+    @Override
+    public synchronized void subscribe(Subscription subscription)
+            throws AgentException, IOException, InterruptedException {
+        requireOpen();
+        SubscriptionList before = list;
+        SubscriptionList after = before.with(subscription);
+        artifacts.pinOwner(subscription.pattern().owner());
+        requireFolder(subscription);
+        known.setUp(subscription);
+        change(after, subscription);
+        try {
+            sync.sync();
+            findHint(subscription.pattern());
+        } catch (TrackerException e) {
+            if (e.isPassing()) return;
+            change(before, null);
+            throw SubscriptionErrors.of(e);
+        } finally {
+            startLoops();
+        }
+    }
+
+    private void findHint(TagPattern pattern) throws IOException {
+        hints.remove(pattern);
+        if (pattern.name() == null) return;
+        try {
+            artifacts.resolve(pattern.of(pattern.name()));
+        } catch (AgentException e) {
+            if (e.advice().startsWith("did you mean")) hints.put(pattern, e.advice());
+        }
+    }
+
+    private static void requireFolder(Subscription subscription) throws AgentException, IOException {
+        TagPattern pattern = subscription.pattern();
+        Path folder = subscription.folderPath();
+        try {
+            if (Files.exists(folder) && !Files.isDirectory(folder)) {
+                throw new AgentException(ErrorCode.FILE_EXISTS, folder + " is not a folder", "choose another folder");
+            }
+            if (pattern.name() != null) SubscribedFolder.requireUsable(folder, pattern.owner() + "/" + pattern.name());
+            if (!Files.isDirectory(folder)) Files.createDirectories(folder);
+            folder.getFileSystem().provider().checkAccess(folder, AccessMode.WRITE);
+        } catch (FileSystemException e) {
+            throw DiskProblems.of(StoreException.of(e, "write", folder));
+        }
+    }
+
+    @Override
+    public synchronized Subscription unsubscribe(String referenceOrFolder)
+            throws AgentException, IOException, InterruptedException {
+        requireOpen();
+        Subscription removed = list.findStored(referenceOrFolder);
+        if (isFollowing) {
+            change(list.without(removed), null);
+        } else { // an agent that lives for this command must not begin the other subscriptions' updates
+            list.without(removed).save(home);
+            list = list.without(removed);
+            sync.setPatterns(patternsOf(list));
+        }
+        try {
+            sync.sync();
+        } catch (TrackerException e) {
+            sync.loop().wake(); // it is told later, at the latest when the agent next starts
+        }
+        return removed;
+    }
+
+    @GuardedBy("this")
+    private void change(SubscriptionList next, @Nullable Subscription retried)
+            throws AgentException, IOException, InterruptedException {
+        try {
+            if (!next.equals(list) || !SubscriptionList.wasSaved(home)) next.save(home); // a retry needs no room
+        } catch (StoreException e) {
+            throw DiskProblems.of(e);
+        }
+        follow(next, retried);
+    }
+
+    @GuardedBy("this")
+    private void follow(SubscriptionList next, @Nullable Subscription retried) throws InterruptedException {
+        list = next;
+        isFollowing = true;
+        known.retain(next.all());
+        followers.follow(next.all(), retried);
+        sync.setPatterns(patternsOf(next));
+    }
+
+    private static List<TagPattern> patternsOf(SubscriptionList subscriptions) {
+        return subscriptions.all().stream().map(Subscription::pattern).toList();
+    }
+
+    private void startLoops() {
+        sync.loop().start();
+        sync.loop().wake();
+        reporter.loop().start();
+    }
+
+    @GuardedBy("this")
+    private void requireOpen() throws AgentException {
+        if (isClosed) throw new AgentException(ErrorCode.AGENT_ENDING, "the agent is shutting down", "try again");
+    }
+
+    @Override
+    public List<SubscriptionStatus> list() {
+        SubscriptionList subscriptions = list;
+        if (!isFollowing) return subscriptions.statusesOnDisk();
+        List<Follower> all = followers.all();
+        List<SubscriptionStatus> statuses = new ArrayList<>();
+        for (Subscription subscription : subscriptions.all()) {
+            SubscriberProgress unassigned = SubscriberProgress.waiting(whyUnassigned(subscription));
+            List<SubscriptionStatus> own = all.stream()
+                    .filter(follower -> follower.subscription().equals(subscription))
+                    .map(follower -> statusOf(follower, subscriptions, unassigned))
+                    .sorted(Comparator.comparing(SubscriptionStatus::artifact))
+                    .toList();
+            statuses.addAll(own.isEmpty() ? List.of(subscriptions.emptyStatus(subscription, unassigned)) : own);
+        }
+        return statuses;
+    }
+
+    private String whyUnassigned(Subscription subscription) {
+        if (known.hasLostState(subscription)) return Reasons.lostState(subscription);
+        String hint = hints.get(subscription.pattern());
+        return Objects.requireNonNullElse(
+                sync.problem(), "nothing has been pushed to this tag" + (hint == null ? "" : "; " + hint));
+    }
+
+    private SubscriptionStatus statusOf(
+            Follower follower, SubscriptionList subscriptions, SubscriberProgress unassigned) {
+        FollowerStatus.Snapshot status = follower.status().snapshot();
+        Goal goal = status.goal();
+        SubscriberProgress withoutGoal = artifacts.grants().isRevoked(follower.reference())
+                ? SubscriberProgress.waiting(Reasons.noLongerReader(follower.reference()))
+                : unassigned;
+        return subscriptions.status(
+                follower.subscription(),
+                follower.reference().name(),
+                goal == null ? null : goal.version().number(),
+                goal == null && status.refused() == null ? withoutGoal : status.progress(),
+                status.leftovers());
+    }
+
+    @Override
+    public void on(FeedEvent event) {
+        if (event instanceof FeedEvent.Opened || event instanceof FeedEvent.Resync) sync.reconnected();
+        if (event instanceof FeedEvent.Assigned || event instanceof FeedEvent.ReadersChanged)
+            sync.loop().wake();
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            followers.close();
+            sync.loop().stop();
+            reporter.loop().stop();
+        } catch (InterruptedException e) {
+            wasInterrupted = true;
+        } finally {
+            if (wasInterrupted) Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,9 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.sharing.download.job.JobManager;
+import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
+import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
+
+/** The parts of the agent through which subscriptions download, find and stop serving trees. */
+public record TreeAccess(JobManager jobs, TreeIndexes indexes, HeldTrees held, TreeSeeder seeder) {}

@@ -1,0 +1,96 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchHandle;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the downloads of one version, shows their progress, and cancels them when it is superseded. */
+final class VersionDownloader implements KeptVersions.Downloader {
+
+    /** Every download waits briefly while it connects to its sources. */
+    private static final Duration STALLED_AFTER = Duration.ofSeconds(3);
+
+    private final ArtifactVersion version;
+    private final FollowerStatus status;
+    private final Semaphore slots;
+    private final AtomicBoolean hasSlot = new AtomicBoolean();
+    private volatile long advancedNanos;
+    private volatile long doneBytes;
+
+    /**
+     * Prepares the downloads of a version.
+     *
+     * @param slots bounds the downloads of all subscriptions; one that has stalled gives up its slot
+     */
+    VersionDownloader(ArtifactVersion version, FollowerStatus status, Semaphore slots) {
+        this.version = version;
+        this.status = status;
+        this.slots = slots;
+    }
+
+    @Override
+    public <T> T run(FetchHandle.Task<T> task) throws AgentException, IOException {
+        FetchHandle<T> handle = FetchHandle.start(version.reference(), this::on, listener -> {
+            takeSlot();
+            return task.run(listener);
+        });
+        status.watchGoal(() -> {
+            if (!status.needs(version)) handle.cancel();
+        });
+        try {
+            return handle.await();
+        } catch (InterruptedException e) {
+            throw new CancellationException("the version is no longer wanted, or the agent stops");
+        } catch (AgentException | IOException e) {
+            if (!status.needs(version)) throw new CancellationException("the version is no longer wanted");
+            throw e;
+        } finally {
+            releaseSlot();
+        }
+    }
+
+    private void takeSlot() throws InterruptedException {
+        if (!slots.tryAcquire()) {
+            status.showDownload(version, SubscriberProgress.waiting("other subscriptions are downloading"));
+            slots.acquire();
+        }
+        hasSlot.set(true);
+        advancedNanos = System.nanoTime();
+        show(State.DOWNLOADING, 0, null);
+    }
+
+    private void releaseSlot() {
+        if (hasSlot.getAndSet(false)) slots.release();
+    }
+
+    private void on(AgentEvent event) {
+        if (event instanceof AgentEvent.Imported(long bytes)) status.countImported(version, bytes);
+        if (event instanceof AgentEvent.Hashing) advancedNanos = System.nanoTime();
+        if (!(event instanceof AgentEvent.Progress progress)) return;
+        if (progress.bytes() != doneBytes) advancedNanos = System.nanoTime();
+        doneBytes = progress.bytes();
+        if (isStalled()) releaseSlot();
+        if (progress.waitingFor() != null && isStalled()) show(State.WAITING, 0, progress.waitingFor());
+        else show(State.DOWNLOADING, progress.bytesPerSecond(), null);
+    }
+
+    private boolean isStalled() {
+        return System.nanoTime() - advancedNanos > STALLED_AFTER.toNanos();
+    }
+
+    /** The body is slightly larger than the files, because of its padding. */
+    private void show(State state, long bytesPerSecond, @Nullable String reason) {
+        long shownBytes = Math.min(doneBytes, version.size());
+        status.showDownload(
+                version, new SubscriberProgress(state, shownBytes, version.size(), bytesPerSecond, 0, reason));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.fileswarm.agent.gateway.http;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes each request through the access check to its route, and turns failures into errors or broken connections. */
+final class Dispatcher extends Handler.Abstract {
+    private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
+
+    /**
+     * Served files are written by any member, so they run no script, submit no form and load nothing from elsewhere. A browser's own
+     * video player needs the same origin, which is harmless without scripts.
+     */
+    private static final String CONTENT_SECURITY_POLICY =
+            "sandbox allow-same-origin allow-downloads; default-src 'self' data:;"
+                    + " script-src 'none'; style-src 'self' 'unsafe-inline'";
+
+    private final AccessControl access;
+    private final @Nullable String publicUrl;
+    private final List<Route> routes;
+
+    Dispatcher(AccessControl access, @Nullable String publicUrl, List<Route> routes) {
+        this.access = access;
+        this.publicUrl = publicUrl;
+        this.routes = List.copyOf(routes);
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        request.addIdleTimeoutListener(_ -> false); // waiting for the swarm has timeouts of its own
+        try {
+            answer(new Exchange(request, response, publicUrl));
+            callback.succeeded();
+        } catch (AgentException | IOException e) {
+            log.info("A response of the gateway was cut off: {}", e.getMessage());
+            callback.failed(e); // closes the connection without ending the body
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            callback.failed(e);
+        }
+        return true;
+    }
+
+    private void answer(Exchange exchange) throws AgentException, IOException, InterruptedException {
+        exchange.setHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY);
+        exchange.setHeader("X-Content-Type-Options", "nosniff");
+        exchange.setHeader("Referrer-Policy", "no-referrer");
+        exchange.setHeader("Cache-Control", "private, no-cache");
+        try {
+            route(exchange.withPath(access.admit(exchange)));
+        } catch (AgentException e) {
+            if (exchange.isCommitted()) throw e;
+            exchange.sendError(e);
+        } catch (IOException | RuntimeException e) {
+            if (e instanceof IOException lost && exchange.isCommitted()) throw lost;
+            log.error("The gateway failed to answer a request", e);
+            AgentException internal = new AgentException(ErrorCode.INTERNAL, "internal error", "see the agent's log");
+            if (exchange.isCommitted()) throw internal;
+            exchange.sendError(internal);
+        }
+    }
+
+    private void route(Exchange exchange) throws AgentException, IOException, InterruptedException {
+        boolean isQuery = exchange.method().equals("POST")
+                && routes.stream().anyMatch(route -> route.takesPostedQuery(exchange.path()));
+        if (!exchange.isHead() && !exchange.method().equals("GET") && !isQuery) {
+            exchange.setHeader("Allow", "GET, HEAD");
+            throw new Refusal(405, "the gateway is read-only", "to publish, use fileswarm push");
+        }
+        ArtifactsRoute.refuseTarOutsideVersions(exchange);
+        if (exchange.path().isEmpty()) {
+            Listing.send(
+                    exchange,
+                    "Fileswarm gateway",
+                    Listing.folders(Stream.of(ArtifactsRoute.PREFIX, FilesRoute.PREFIX)));
+            return;
+        }
+        for (Route route : routes) {
+            if (route.handle(exchange)) return;
+        }
+        throw new Refusal(404, "no such path", "use /files/NAME or /artifacts/OWNER/NAME/VERSION/PATH");
+    }
+}

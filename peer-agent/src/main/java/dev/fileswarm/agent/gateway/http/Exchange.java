@@ -1,0 +1,239 @@
+package dev.fileswarm.agent.gateway.http;
+
+import dev.fileswarm.agent.service.AgentException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.jspecify.annotations.Nullable;
+
+/** One request and its response. Writes block. Not thread-safe. */
+public final class Exchange {
+    private static final int MAX_BODY_BYTES = 256 * 1024;
+
+    /** Keeps the headers within the 4 KiB that nginx accepts from a server by default. */
+    private static final int MAX_ERROR_HEADER_CHARS = 1_024;
+
+    private static final Pattern UNSAFE_IN_HEADER = Pattern.compile("[^ -~]");
+    private static final Pattern UNSAFE_IN_FILE_NAME = Pattern.compile("[^ -~]|[\"\\\\/;]");
+
+    private final Request request;
+    private final Response response;
+    private final @Nullable String publicUrl;
+    private final List<String> path;
+
+    private Exchange(Request request, Response response, @Nullable String publicUrl, List<String> path) {
+        this.request = request;
+        this.response = response;
+        this.publicUrl = publicUrl;
+        this.path = path;
+    }
+
+    /** Wraps a request whose path has not been parsed yet. */
+    Exchange(Request request, Response response, @Nullable String publicUrl) {
+        this(request, response, publicUrl, List.of());
+    }
+
+    /** Returns the same exchange with another path. */
+    Exchange withPath(List<String> segments) {
+        return new Exchange(request, response, publicUrl, List.copyOf(segments));
+    }
+
+    /** Splits and decodes the path of the request. */
+    List<String> parsePath() throws Refusal {
+        String raw = rawPath();
+        if (raw.equals("/")) return List.of();
+        if (!raw.startsWith("/")) throw new Refusal(400, "the path does not start with \"/\"", "");
+        List<String> segments = new ArrayList<>();
+        for (String encoded :
+                raw.substring(1, raw.length() - (hasTrailingSlash() ? 1 : 0)).split("/", -1)) {
+            String segment = decode(encoded.replace("+", "%2B"))
+                    .orElseThrow(() -> new Refusal(400, "the path has a malformed escape", "write % as %25"));
+            if (segment.isEmpty() || segment.equals(".") || segment.equals("..") || segment.contains("\0")) {
+                throw new Refusal(400, "the path has an empty name, \".\", \"..\" or a NUL", "");
+            }
+            segments.add(segment);
+        }
+        return segments;
+    }
+
+    private static Optional<String> decode(String encoded) {
+        try {
+            return Optional.of(URLDecoder.decode(encoded, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Percent-encodes one segment of a path. */
+    public static String encode(String segment) {
+        return URLEncoder.encode(segment, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A");
+    }
+
+    /** The decoded segments of the path, without the empty one after a trailing slash. A segment may contain a slash. */
+    public List<String> path() {
+        return path;
+    }
+
+    boolean hasTrailingSlash() {
+        return rawPath().endsWith("/");
+    }
+
+    private String rawPath() {
+        return Objects.requireNonNullElse(request.getHttpURI().getPath(), "");
+    }
+
+    /** The first well-formed value of a query parameter. */
+    public Optional<String> query(String name) {
+        return formValues(Objects.requireNonNullElse(request.getHttpURI().getQuery(), ""), name)
+                .findFirst();
+    }
+
+    /** Reads the body of a posted query as text. */
+    public String readBody() throws Refusal, IOException {
+        byte[] body = Content.Source.asInputStream(request).readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) throw new Refusal(413, "the query is too large", "send several smaller ones");
+        return new String(body, StandardCharsets.UTF_8);
+    }
+
+    /** The well-formed values of a field in a URL-encoded form. */
+    public static Stream<String> formValues(String parameters, String name) {
+        return Stream.of(parameters.split("&"))
+                .map(parameter -> parameter.split("=", 2))
+                .filter(parts -> parts[0].equals(name))
+                .flatMap(parts -> decode(parts.length == 2 ? parts[1] : "").stream());
+    }
+
+    /** A header of the request. The values of a repeated header are joined with commas. */
+    public Optional<String> header(String name) {
+        List<String> values = request.getHeaders().getValuesList(name);
+        return values.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", values));
+    }
+
+    String method() {
+        return request.getMethod();
+    }
+
+    public boolean isHead() {
+        return method().equals("HEAD");
+    }
+
+    /** The start of every absolute URL in a response: the configured URL, else the origin that the client has reached. */
+    public String baseUrl() {
+        if (publicUrl != null) return publicUrl;
+        return (request.isSecure() ? "https://" : "http://")
+                + request.getHttpURI().getAuthority();
+    }
+
+    /** The host that the client has named, without the port. */
+    String host() {
+        return Request.getServerName(request);
+    }
+
+    /** Sets a header of the response, which is kept if the response becomes an error. */
+    public void setHeader(String name, String value) {
+        response.getHeaders().put(name, value);
+    }
+
+    /** Gives the reason for an error in the header that Hugging Face's clients show. The answer to HEAD has no body. */
+    public void setErrorMessage(String message) {
+        String value = escape(UNSAFE_IN_HEADER, message);
+        setHeader("X-Error-Message", value.substring(0, Math.min(value.length(), MAX_ERROR_HEADER_CHARS)));
+    }
+
+    /** Names the file in both forms of RFC 6266, because curl reads only the plain one. */
+    void setDisposition(String type, String name) {
+        setHeader(
+                "Content-Disposition",
+                type + "; filename=\"" + escape(UNSAFE_IN_FILE_NAME, name) + "\"; filename*=UTF-8''" + encode(name));
+    }
+
+    private static String escape(Pattern unsafe, String text) {
+        return unsafe.matcher(text).replaceAll(match -> encode(match.group()));
+    }
+
+    Optional<String> responseHeader(String name) {
+        return Optional.ofNullable(response.getHeaders().get(name));
+    }
+
+    void setStatus(int status) {
+        response.setStatus(status);
+    }
+
+    /** Answers with a text. A HEAD request gets only its headers. */
+    public void send(int status, String contentType, String body) throws IOException {
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        setStatus(status);
+        setHeader("Content-Type", contentType);
+        setHeader("Content-Length", Integer.toString(bytes.length));
+        if (!isHead()) write(ByteBuffer.wrap(bytes));
+    }
+
+    /** Frames a body of unknown length. Without chunks, a client that has asked to close would take a broken response for whole. */
+    void useChunkedEncoding() throws Refusal {
+        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0) {
+            throw new Refusal(505, "this response needs HTTP/1.1", "behind nginx, set proxy_http_version 1.1");
+        }
+        setHeader("Transfer-Encoding", "chunked");
+    }
+
+    /** Sends part of the body. The first call sends the status and the headers. */
+    void write(ByteBuffer bytes) throws IOException {
+        Content.Sink.write(response, false, bytes);
+    }
+
+    /** The body as a stream, which needs no closing: the response ends when the route returns. */
+    OutputStream body() {
+        return new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                Exchange.this.write(ByteBuffer.wrap(bytes, offset, length));
+            }
+        };
+    }
+
+    /** Sends the headers of a response whose length is unknown, which would otherwise be reported as 0 to a HEAD request. */
+    void sendHeaders() throws IOException {
+        write(ByteBuffer.allocate(0));
+    }
+
+    public boolean isCommitted() {
+        return response.isCommitted();
+    }
+
+    /** Replaces a response of which nothing has been sent by an error. */
+    void sendError(AgentException failure) throws IOException {
+        int status = Refusal.statusOf(failure);
+        Stream.of(
+                        HttpHeader.ETAG,
+                        HttpHeader.LAST_MODIFIED,
+                        HttpHeader.CONTENT_DISPOSITION,
+                        HttpHeader.TRANSFER_ENCODING)
+                .forEach(response.getHeaders()::remove);
+        if (status != 416) response.getHeaders().remove(HttpHeader.CONTENT_RANGE);
+        if (status == 429 || status == 503) setHeader("Retry-After", "5");
+        String text = failure.getMessage() + (failure.advice().isEmpty() ? "" : "\ntry: " + failure.advice());
+        setErrorMessage(text.replace("\n", "; "));
+        send(status, "text/plain; charset=utf-8", text + "\n");
+    }
+}

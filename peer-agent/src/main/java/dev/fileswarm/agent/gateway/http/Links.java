@@ -1,0 +1,66 @@
+package dev.fileswarm.agent.gateway.http;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.LinkRequest;
+import dev.fileswarm.agent.service.SignedLink;
+import dev.fileswarm.agent.service.UserInput;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Makes signed links, each to one file or one version. Thread-safe. */
+public final class Links {
+    private static final Duration MAX_LIFETIME = Duration.ofDays(365);
+
+    private final String baseUrl;
+    private final boolean isLoopback;
+    private final LinkSigner signer;
+    private final OfferedFiles offers;
+    private final ServedArtifacts artifacts;
+
+    /** Takes the URL of the gateway without a trailing slash, and whether it works only on this machine. */
+    public Links(String baseUrl, boolean isLoopback, String token, OfferedFiles offers, ServedArtifacts artifacts) {
+        this.baseUrl = baseUrl;
+        this.isLoopback = isLoopback;
+        this.signer = new LinkSigner(token);
+        this.offers = offers;
+        this.artifacts = artifacts;
+    }
+
+    /** A tag is resolved now, so that the link does not grant the versions that are pushed later. */
+    public SignedLink create(LinkRequest request) throws AgentException, IOException {
+        if (request.lifetimeSeconds() < 1 || request.lifetimeSeconds() > MAX_LIFETIME.toSeconds()) {
+            throw new AgentException(
+                    AgentException.Kind.USAGE,
+                    "usage",
+                    "a link must last between 1 second and 365 days",
+                    "use a duration such as 10m, 1h or 7d");
+        }
+        Instant expiry = Instant.now().plusSeconds(request.lifetimeSeconds()).truncatedTo(ChronoUnit.SECONDS);
+        String path = request.artifact() == null
+                ? signer.sign(fileScope(Objects.requireNonNull(request.content()), request.name()), expiry)
+                : signer.sign(versionScope(request.artifact()), expiry) + "/";
+        return new SignedLink(baseUrl + path, expiry, isLoopback);
+    }
+
+    private List<String> fileScope(String content, @Nullable String name) throws AgentException, IOException {
+        OfferedFiles.File file = offers.find(content);
+        return List.of(FilesRoute.PREFIX, file.content().toString(), name == null ? file.name() : name);
+    }
+
+    private List<String> versionScope(String artifact) throws AgentException, IOException {
+        Reference reference = UserInput.parse(
+                () -> Reference.parse(artifact),
+                ErrorCode.BAD_REFERENCE,
+                "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
+        ArtifactVersion version = artifacts.resolveForLink(reference);
+        return List.of(ArtifactsRoute.PREFIX, version.owner(), version.name(), "v" + version.number());
+    }
+}

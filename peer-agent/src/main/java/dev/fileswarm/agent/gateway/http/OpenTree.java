@@ -1,0 +1,107 @@
+package dev.fileswarm.agent.gateway.http;
+
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.sharing.tree.share.IndexCache;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** The tree of one version, open for the time of a request. */
+public final class OpenTree implements AutoCloseable {
+    /** As in Linux. */
+    private static final int MAX_LINKS_FOLLOWED = 40;
+
+    private final ArtifactVersion version;
+    private final IndexCache.Lease lease;
+    private final ContentReader.Retention cachedIndex;
+    private final ContentReader reader;
+
+    OpenTree(
+            ArtifactVersion version,
+            IndexCache.Lease lease,
+            ContentReader.Retention cachedIndex,
+            ContentReader reader) {
+        this.version = version;
+        this.lease = lease;
+        this.cachedIndex = cachedIndex;
+        this.reader = reader;
+    }
+
+    public ArtifactVersion version() {
+        return version;
+    }
+
+    public TreeIndex index() {
+        return lease.index();
+    }
+
+    /** Returns the file or folder at a path, following links as long as they stay inside the tree. The root's path is empty. */
+    public Optional<TreeEntry> follow(String path) {
+        Optional<TreeEntry> direct = index().find(path).filter(entry -> !(entry instanceof TreeEntry.Link));
+        if (direct.isPresent()) return direct;
+        Deque<String> names = new ArrayDeque<>(List.of(path.split("/", -1)));
+        TreeEntry current = new TreeEntry.Folder("");
+        int linksFollowed = 0;
+        while (!names.isEmpty()) {
+            String name = names.removeFirst();
+            if (!(current instanceof TreeEntry.Folder)) return Optional.empty();
+            if (name.isEmpty() || name.equals(".")) continue;
+            if (name.equals("..")) {
+                if (current.path().isEmpty()) return Optional.empty();
+                current = new TreeEntry.Folder(TreePaths.parent(current.path()));
+                continue;
+            }
+            Optional<TreeEntry> found = index().find(TreePaths.child(current.path(), name));
+            if (found.isEmpty()) return found;
+            if (found.get() instanceof TreeEntry.Link link) {
+                if (link.target().startsWith("/") || ++linksFollowed > MAX_LINKS_FOLLOWED) return Optional.empty();
+                List.of(link.target().split("/", -1)).reversed().forEach(names::addFirst);
+            } else {
+                current = found.get();
+            }
+        }
+        return Optional.of(current);
+    }
+
+    /** Answers with a file of this tree, honouring ranges and conditions. Headers that the route has set are kept, ETag included. */
+    public void send(Exchange exchange, TreeEntry.File file, Instant modified)
+            throws AgentException, IOException, InterruptedException {
+        String name = TreePaths.name(exchange.path().getLast());
+        new ServedFile(name, file.content(), modified)
+                .send(
+                        exchange,
+                        (offset, length, sink) -> reader.copy(body(), file.bodyOffset() + offset, length, sink));
+    }
+
+    /** Writes the bytes of a file of this tree, fetching them if necessary. The stream stays open. */
+    public void write(TreeEntry.File file, OutputStream out) throws AgentException, IOException, InterruptedException {
+        reader.copy(body(), file.bodyOffset(), file.sizeBytes(), Channels.newChannel(out)::write);
+    }
+
+    /** Answers with a folder of this tree as a tar archive. */
+    void sendTar(Exchange exchange, TreeEntry.Folder folder, Instant modified)
+            throws AgentException, IOException, InterruptedException {
+        new TarDownload(version, index(), folder, modified).send(exchange, reader);
+    }
+
+    private ScopedContent body() {
+        return new ScopedContent(index().body(), version.scope());
+    }
+
+    @Override
+    public void close() {
+        cachedIndex.close();
+        lease.close();
+    }
+}

@@ -1,0 +1,29 @@
+package dev.fileswarm.agent.gateway.http;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentException.Kind;
+import dev.fileswarm.agent.service.ErrorCode;
+
+/** An error that is answered with a given HTTP status. */
+public final class Refusal extends AgentException {
+    private final int status;
+
+    public Refusal(int status, String message, String advice) {
+        super(Kind.FAILED, "http-" + status, message, advice);
+        this.status = status;
+    }
+
+    /** Returns the HTTP status for any error. */
+    static int statusOf(AgentException failure) {
+        if (failure instanceof Refusal refusal) return refusal.status;
+        if (failure.is(ErrorCode.DISK_FULL)) return 507;
+        if (failure.is(ErrorCode.DISK_FAILED) || failure.is(ErrorCode.INTERNAL)) return 500;
+        return switch (failure.kind()) {
+            case USAGE -> 400;
+            case NOT_FOUND -> 404;
+            case INTEGRITY -> 502;
+            // The client has been admitted, so it is the tracker or the swarm that fails or refuses.
+            case NO_PEERS, NOT_ALLOWED, FAILED -> 503;
+        };
+    }
+}

@@ -1,0 +1,128 @@
+package dev.fileswarm.agent.gateway.http;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactTag;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.tracker.ArtifactClient;
+import dev.fileswarm.agent.tracker.Page;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The artifacts that a gateway's clients may see: the public ones, and the private ones that its settings name. To a client, any
+ * other artifact does not exist, even if this machine is one of its readers. Thread-safe.
+ */
+public final class ServedArtifacts {
+    private final Artifacts artifacts;
+    private final ArtifactClient tracker;
+    private final List<Reference> namedPrivate;
+
+    private interface Lookup<T> {
+        T run() throws AgentException, IOException;
+    }
+
+    public ServedArtifacts(Artifacts artifacts, ArtifactClient tracker, List<Reference> namedPrivate) {
+        this.artifacts = artifacts;
+        this.tracker = tracker;
+        this.namedPrivate = List.copyOf(namedPrivate);
+    }
+
+    /** Resolves a reference that names its owner. */
+    public ResolvedVersion resolve(Reference reference) throws AgentException, IOException {
+        ResolvedVersion resolved = ifServed(reference, () -> artifacts.resolve(reference), ResolvedVersion::cached);
+        if (!isServed(resolved.version())) throw notFound(reference);
+        return resolved;
+    }
+
+    /** Resolves a reference for the gateway's own user, who is told why a version is not served. */
+    ArtifactVersion resolveForLink(Reference reference) throws AgentException, IOException {
+        ResolvedVersion resolved = artifacts.resolve(reference);
+        Reference artifact = resolved.version().artifact();
+        if (isServed(resolved.version()) && (resolved.cached() || !isHidden(artifact))) return resolved.version();
+        throw new AgentException(
+                AgentException.Kind.NOT_ALLOWED,
+                "not-allowed",
+                artifact + " is private, and this gateway does not serve it",
+                "to serve it to all of the gateway's clients, restart the gateway with --private "
+                        + ShellWord.of(artifact));
+    }
+
+    public List<ArtifactVersion> versions(Reference artifact, int limit) throws AgentException, IOException {
+        return ifServed(artifact, () -> artifacts.versions(artifact, limit), _ -> false).stream()
+                .filter(this::isServed)
+                .toList();
+    }
+
+    public List<ArtifactTag> tags(Reference artifact) throws AgentException, IOException {
+        return ifServed(artifact, () -> artifacts.tags(artifact), _ -> false);
+    }
+
+    /** See {@link Artifacts#lastVerified}. */
+    public Map<Reference.Selector, ArtifactVersion> lastVerified(PeerName owner, ArtifactName name)
+            throws AgentException, IOException {
+        Map<Reference.Selector, ArtifactVersion> answers = new HashMap<>(artifacts.lastVerified(owner, name));
+        answers.values().removeIf(version -> !isServed(version));
+        return answers;
+    }
+
+    /** The artifacts of one owner, or of all. */
+    List<ArtifactClient.Artifact> list(@Nullable PeerName owner) throws AgentException {
+        return TrackerProblems.explaining(() ->
+                Page.all(after -> tracker.list(null, owner, null, after, Page.MAX_LIMIT)).stream()
+                        .filter(artifact -> !artifact.hasReaders()
+                                || isNamed(new Reference(artifact.owner(), artifact.name(), Reference.Tag.LATEST)))
+                        .toList());
+    }
+
+    /** Also replaces the failures that would reveal a hidden artifact: a missing tag, a halted rollout, a suggested name. */
+    private <T> T ifServed(Reference reference, Lookup<T> lookup, Predicate<T> isWithoutTracker)
+            throws AgentException, IOException {
+        T answer;
+        try {
+            answer = lookup.run();
+        } catch (AgentException e) {
+            boolean isOutage = e.kind() == AgentException.Kind.FAILED && !e.is(ErrorCode.ROLLOUT_HALTED);
+            if (e.code().equals(ProblemCode.ARTIFACT_NOT_FOUND) || (!isOutage && isHidden(reference)))
+                throw notFound(reference);
+            throw e;
+        }
+        if (!isWithoutTracker.test(answer) && isHidden(reference)) throw notFound(reference);
+        return answer;
+    }
+
+    private boolean isHidden(Reference artifact) throws AgentException {
+        return !isNamed(artifact)
+                && artifacts.readers().find(artifact.toString()).isPresent();
+    }
+
+    private boolean isServed(ArtifactVersion version) {
+        return !version.scope().isPrivate()
+                || (isNamed(version.artifact()) && !artifacts.grants().isRevoked(version.artifact()));
+    }
+
+    private boolean isNamed(Reference artifact) {
+        return namedPrivate.contains(artifact.withSelector(Reference.Tag.LATEST));
+    }
+
+    private static AgentException notFound(Reference reference) {
+        return new AgentException(
+                AgentException.Kind.NOT_FOUND,
+                ProblemCode.ARTIFACT_NOT_FOUND,
+                "There is no artifact " + reference.withSelector(Reference.Tag.LATEST)
+                        + ". Check the name: case matters.",
+                "see /artifacts/; a private artifact is served only by a reader's gateway with the option --private");
+    }
+}

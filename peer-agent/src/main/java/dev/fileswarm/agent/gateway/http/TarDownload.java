@@ -1,0 +1,81 @@
+package dev.fileswarm.agent.gateway.http;
+
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TarOutput;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.TreeProblems;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A folder of a tree as a tar archive, with the entries that {@code fileswarm get -o -} would write. */
+record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder folder, Instant modified) {
+    void send(Exchange exchange, ContentReader reader) throws AgentException, IOException, InterruptedException {
+        requireNoOutsideLink();
+        // Weak, because the archive's entries get the time of the request.
+        if (new Validators("W/\"" + version.tree() + "\"", modified).answerIfNotModified(exchange)) {
+            exchange.sendHeaders();
+            return;
+        }
+        exchange.setHeader("Content-Type", "application/x-tar");
+        exchange.setDisposition("attachment", fileName());
+        if (exchange.isHead()) {
+            exchange.sendHeaders();
+            return;
+        }
+        exchange.useChunkedEncoding();
+        PathFilter filter = folder.path().isEmpty()
+                ? PathFilter.ALL
+                : PathFilter.of(List.of(literalPattern(folder.path())), List.of());
+        ChunkSet chunks = filter.chunksOf(index);
+        try {
+            TarOutput tar = new TarOutput(index, filter, chunks, version.name(), exchange.body());
+            copy(chunks, reader, Channels.newChannel(tar));
+            tar.finish();
+        } catch (InvalidIndexException e) {
+            throw TreeProblems.of(e, version.reference());
+        }
+    }
+
+    /** The files of a folder are neighbours in the body, so their chunks are one range. */
+    private void copy(ChunkSet chunks, ContentReader reader, WritableByteChannel tar)
+            throws AgentException, IOException, InterruptedException {
+        if (chunks.isEmpty()) return;
+        ChunkLayout layout = index.body().layout();
+        long start = layout.chunkOffset(new ChunkIndex(chunks.nextFrom(0)));
+        long lengthBytes = layout.lengthOf(chunks);
+        reader.copy(new ScopedContent(index.body(), version.scope()), start, lengthBytes, tar::write);
+    }
+
+    private void requireNoOutsideLink() throws Refusal {
+        Optional<TreeEntry.Link> outside = index.firstOutsideLink();
+        if (outside.isEmpty()) return;
+        throw new Refusal(
+                409,
+                version.reference() + " is not served as an archive: its link "
+                        + TreePaths.quote(outside.get().path()) + " points outside it",
+                "download its files one by one");
+    }
+
+    private String fileName() {
+        return version.name() + "-v" + version.number()
+                + (folder.path().isEmpty() ? "" : "-" + TreePaths.name(folder.path())) + ".tar";
+    }
+
+    private static String literalPattern(String path) {
+        return "/" + path.replaceAll("[\\\\*?\\[\\s]", "\\\\$0") + "/";
+    }
+}

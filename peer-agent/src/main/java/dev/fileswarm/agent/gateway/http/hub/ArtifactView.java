@@ -1,0 +1,86 @@
+package dev.fileswarm.agent.gateway.http.hub;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.gateway.http.ServedArtifacts;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactTag;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The verified versions and tags of one artifact. */
+sealed interface ArtifactView {
+    Optional<ArtifactVersion> version(Reference.Selector selector) throws AgentException, IOException;
+
+    /** Newest first. */
+    List<ArtifactVersion> versions(int limit) throws AgentException, IOException;
+
+    List<String> tags() throws AgentException, IOException;
+
+    /** What the tracker says now. Calls fail with the kind {@code NOT_FOUND} if the artifact does not exist. */
+    record Live(ServedArtifacts artifacts, PeerName owner, ArtifactName name) implements ArtifactView {
+        @Override
+        public Optional<ArtifactVersion> version(Reference.Selector selector) throws AgentException, IOException {
+            ResolvedVersion answer;
+            try {
+                answer = artifacts.resolve(new Reference(owner, name, selector));
+            } catch (AgentException e) {
+                if (e.code().equals(ProblemCode.TAG_NOT_FOUND) || e.code().equals(ProblemCode.VERSION_NOT_FOUND)) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+            if (!answer.cached()) return Optional.of(answer.version());
+            throw new AgentException(
+                    AgentException.Kind.FAILED,
+                    "tracker-unreachable",
+                    "the tracker is unavailable, and this gateway has not served that revision before",
+                    "repeat the request when the tracker is back");
+        }
+
+        @Override
+        public List<ArtifactVersion> versions(int limit) throws AgentException, IOException {
+            return artifacts.versions(new Reference(owner, name, Reference.Tag.LATEST), limit);
+        }
+
+        @Override
+        public List<String> tags() throws AgentException, IOException {
+            return artifacts.tags(new Reference(owner, name, Reference.Tag.LATEST)).stream()
+                    .map(ArtifactTag::name)
+                    .toList();
+        }
+    }
+
+    /** What this agent has resolved before, in any of its runs. */
+    record LastVerified(Map<Reference.Selector, ArtifactVersion> answers) implements ArtifactView {
+        @Override
+        public Optional<ArtifactVersion> version(Reference.Selector selector) {
+            return Optional.ofNullable(answers.get(selector));
+        }
+
+        @Override
+        public List<ArtifactVersion> versions(int limit) {
+            return answers.values().stream()
+                    .distinct()
+                    .sorted(Comparator.comparingLong(ArtifactVersion::number).reversed())
+                    .limit(limit)
+                    .toList();
+        }
+
+        @Override
+        public List<String> tags() {
+            return answers.keySet().stream()
+                    .filter(Reference.Tag.class::isInstance)
+                    .map(Object::toString)
+                    .sorted()
+                    .toList();
+        }
+    }
+}

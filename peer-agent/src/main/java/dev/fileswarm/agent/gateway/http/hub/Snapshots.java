@@ -1,0 +1,81 @@
+package dev.fileswarm.agent.gateway.http.hub;
+
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.gateway.http.ArtifactReader;
+import dev.fileswarm.agent.gateway.http.RecentAnswers;
+import dev.fileswarm.agent.gateway.hub.HubSource;
+import dev.fileswarm.agent.gateway.mirror.MirrorException;
+import dev.fileswarm.agent.gateway.mirror.MirroredCommit;
+import dev.fileswarm.agent.gateway.mirror.Mirrors;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the files for a request: in an import or a pushed artifact if there is one, and otherwise at a mirror. Thread-safe. */
+final class Snapshots {
+    private final ArtifactReader reader;
+    private final Repositories repositories;
+    private final Mirrors mirrors;
+    private final Listings listings = new Listings();
+    private final RecentAnswers<HubRequest, Found> recent = new RecentAnswers<>(this::find, Found::isFallback);
+
+    @FunctionalInterface
+    private interface Opener {
+        Snapshot open() throws AgentException, IOException, InterruptedException;
+    }
+
+    private record Found(Opener opener, boolean isFallback) {}
+
+    Snapshots(ArtifactReader reader, List<PeerName> trusted, Mirrors mirrors) {
+        this.reader = reader;
+        this.repositories = new Repositories(reader.artifacts(), trusted);
+        this.mirrors = mirrors;
+    }
+
+    Snapshot open(HubRequest request) throws AgentException, IOException, InterruptedException {
+        return recent.get(request.withoutPath()).opener().open();
+    }
+
+    /** The commit hash of each revision that has a name. Of a mirrored repository, only the default branch is known. */
+    Map<String, String> refs(HubRequest request) throws AgentException, IOException {
+        try {
+            return repositories.refs(request);
+        } catch (AgentException miss) {
+            return Map.of(HubSource.DEFAULT_BRANCH, mirrored(request, miss).sha());
+        }
+    }
+
+    private Found find(HubRequest request) throws AgentException, IOException {
+        try {
+            Repositories.Answer<Revision> answer = repositories.resolve(request);
+            Revision revision = answer.value();
+            return new Found(
+                    () -> new Snapshot.OfVersion(revision, reader.open(revision.version()), listings),
+                    answer.isFallback());
+        } catch (AgentException miss) {
+            MirroredCommit commit = mirrored(request, miss);
+            return new Found(() -> new Snapshot.OfMirror(commit, mirrors, listings), Repositories.isOutage(miss));
+        }
+    }
+
+    /** Without the tracker an import cannot be ruled out, so mirrors then answer only for what they have answered before. */
+    private MirroredCommit mirrored(HubRequest request, AgentException miss) throws AgentException, IOException {
+        if (!HubSource.isValidRevision(request.revision())) throw miss;
+        HubSource source = new HubSource(request.hubRepository().orElseThrow(() -> miss), request.revision());
+        boolean mayAsk = miss instanceof NotFoundException notFound
+                ? !notFound.isOfPushedArtifact()
+                : Repositories.isOutage(miss) && mirrors.hasResolved(source);
+        if (!mayAsk) throw miss;
+        try {
+            return mirrors.resolve(source).orElseThrow(() -> miss);
+        } catch (MirrorException e) {
+            if (e.reason() != MirrorException.Reason.NOT_ALLOWED) throw e;
+            throw miss instanceof NotFoundException notFound ? notFound.after(e) : miss;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AgentException(ErrorCode.AGENT_ENDING, "the gateway is stopping", "");
+        }
+    }
+}

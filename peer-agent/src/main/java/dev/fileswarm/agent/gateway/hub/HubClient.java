@@ -1,0 +1,194 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.service.AgentException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import okhttp3.Headers;
+import okhttp3.HttpUrl;
+import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads repositories from a Hugging Face hub. Thread-safe. Calls block, and retry transient failures. */
+public final class HubClient implements AutoCloseable {
+    /** The variables that decide which hub is reached, and how. */
+    public static final Pattern NETWORK_VARIABLES =
+            Pattern.compile("HF_ENDPOINT|SSL_CERT_FILE|REQUESTS_CA_BUNDLE|(?i:(http|https|all|no)_proxy)");
+
+    private static final int MAX_ANSWER_BYTES = 64 << 20;
+    private static final int MAX_ENTRIES = 500_000;
+    private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]*)>\\s*;\\s*rel=\"?next\\b");
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final HubHttp http;
+    private final Retries retries;
+
+    /**
+     * What a revision points to.
+     *
+     * @param id the repository's present name, which differs from the requested one after a rename
+     */
+    public record Revision(String id, String commit, boolean isPrivate, boolean isGated) {}
+
+    private record Page(JsonNode body, @Nullable HttpUrl next) {}
+
+    /**
+     * Configures a client by {@code HF_ENDPOINT}, the {@linkplain HubToken user's token}, and the proxy and certificate variables.
+     *
+     * @param notes is told of each retry
+     */
+    public HubClient(Map<String, String> environment, Consumer<String> notes) throws AgentException {
+        this(environment, new Retries(Thread::sleep, notes));
+    }
+
+    HubClient(Map<String, String> environment, Retries retries) throws AgentException {
+        this(new HubHttp(environment), retries);
+    }
+
+    private HubClient(HubHttp http, Retries retries) {
+        this.http = http;
+        this.retries = retries;
+    }
+
+    /** Selects the variables that configure a client in another process. {@code HF_ENDPOINT} and any token are made explicit. */
+    public static Map<String, String> variablesOf(Map<String, String> environment) throws AgentException {
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.keySet().removeIf(name -> !NETWORK_VARIABLES.matcher(name).matches());
+        variables.put("HF_ENDPOINT", HubHttp.endpointOf(environment).toString());
+        HubToken.find(environment).ifPresent(token -> variables.put("HF_TOKEN", token.value()));
+        return variables;
+    }
+
+    /** Returns a client with the same connections, which tells another consumer of its retries. It needs no closing. */
+    public HubClient withNotes(Consumer<String> notes) {
+        return new HubClient(http, new Retries(Thread::sleep, notes));
+    }
+
+    public Revision resolve(HubSource source) throws AgentException, StoreException, InterruptedException {
+        HttpUrl url = api(source.repository(), "revision", source.revision()).build();
+        JsonNode info = fetch(url, source.toString()).body();
+        String commit = info.path("sha").stringValue("");
+        if (!HubSource.isCommit(commit)) throw HubHttp.invalidAnswer("it names no commit for " + source);
+        JsonNode gated = info.path("gated"); // false, or the kind of approval
+        return new Revision(
+                info.path("id").stringValue(""),
+                commit.toLowerCase(Locale.ROOT),
+                info.path("private").booleanValue(false),
+                gated.isString() || gated.booleanValue(false));
+    }
+
+    /** Lists the files of a commit. No path occurs twice or lies below another file. */
+    public List<HubFile> list(HubRepository repository, String commit)
+            throws AgentException, StoreException, InterruptedException {
+        List<HubFile> files = new ArrayList<>();
+        int entries = 0;
+        HttpUrl url = api(repository, "tree", commit)
+                .addQueryParameter("recursive", "true")
+                .build();
+        Set<HttpUrl> visited = new HashSet<>();
+        while (url != null) {
+            if (!visited.add(url)) throw HubHttp.invalidAnswer("the pages of its listing form a loop");
+            Page page = fetch(url, repository.toString());
+            if (!page.body().isArray()) throw HubHttp.invalidAnswer("its listing is not a JSON array");
+            entries += Math.max(1, page.body().size());
+            if (entries > MAX_ENTRIES) throw HubHttp.invalidAnswer("it lists more than " + MAX_ENTRIES + " entries");
+            for (JsonNode entry : page.body()) {
+                if (entry.path("type").stringValue("").equals("file")) files.add(parseFile(entry, repository));
+            }
+            url = page.next();
+        }
+        requireDistinctPaths(files);
+        return files;
+    }
+
+    private HubFile parseFile(JsonNode entry, HubRepository repository) throws AgentException {
+        boolean isLfs = entry.hasNonNull("lfs");
+        JsonNode content = isLfs ? entry.path("lfs") : entry;
+        String oid = content.path("oid").stringValue("");
+        if (oid.startsWith("*")) throw http.denied(repository.toString(), "the hub hides the hashes of its files");
+        try {
+            return new HubFile(
+                    entry.path("path").stringValue(""), content.path("size").longValue(-1), oid, isLfs);
+        } catch (IllegalArgumentException e) {
+            throw HubHttp.invalidAnswer(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void requireDistinctPaths(List<HubFile> files) throws AgentException {
+        List<String> paths =
+                files.stream().map(HubFile::path).sorted(TreePaths::compare).toList();
+        for (int i = 1; i < paths.size(); i++) {
+            String previous = paths.get(i - 1);
+            if (paths.get(i).equals(previous) || TreePaths.isBelow(paths.get(i), previous)) {
+                throw HubHttp.invalidAnswer("it lists " + TreePaths.quote(previous) + " twice");
+            }
+        }
+    }
+
+    /**
+     * Completes and verifies a local copy of a file, and returns how many bytes were received.
+     *
+     * @param progress is given each change in the number of bytes that the copy has
+     */
+    long download(HubRepository repository, String commit, HubFile file, Path target, LongConsumer progress)
+            throws AgentException, IOException, InterruptedException {
+        try (FileStorage storage = FileStorage.openOrCreate(target)) {
+            return download(repository, commit, file, PartialFile.open(file, storage, progress));
+        }
+    }
+
+    /** Completes and verifies a partial file, and returns how many bytes were received. */
+    public long download(HubRepository repository, String commit, HubFile file, PartialFile copy)
+            throws AgentException, IOException, InterruptedException {
+        HttpUrl url = http.url()
+                .addPathSegments(repository.path() + "/resolve/" + commit + "/" + file.path())
+                .build();
+        return new FileDownload(http, retries, url, file, copy).run();
+    }
+
+    private HttpUrl.Builder api(HubRepository repository, String operation, String revision) {
+        return http.url()
+                .addPathSegments("api/" + repository.type().plural() + "/" + repository.id() + "/" + operation)
+                .addPathSegment(revision);
+    }
+
+    private Page fetch(HttpUrl url, String subject) throws AgentException, StoreException, InterruptedException {
+        return retries.run("look up " + subject, () -> {
+            try (Response response = http.get(url, Headers.of(), subject)) {
+                byte[] body = response.body().byteStream().readNBytes(MAX_ANSWER_BYTES + 1);
+                if (body.length > MAX_ANSWER_BYTES) throw HubHttp.invalidAnswer("it is too large");
+                return new Page(JSON.readTree(body), nextPage(response));
+            } catch (JacksonException e) {
+                throw HubHttp.invalidAnswer("it is not JSON");
+            }
+        });
+    }
+
+    private static @Nullable HttpUrl nextPage(Response response) throws AgentException {
+        Matcher link = NEXT_PAGE.matcher(String.join(",", response.headers("Link")));
+        if (!link.find()) return null;
+        HttpUrl next = response.request().url().resolve(link.group(1));
+        if (next == null) throw HubHttp.invalidAnswer("the link to its next page is invalid");
+        return next;
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.content.tree.TreeLimits;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/**
+ * A file of a commit. The hub's listing is untrusted, so no instance has a path that could leave its folder.
+ *
+ * @param size in bytes
+ * @param oid the SHA-256 of a file in Git LFS, or the git blob hash (SHA-1 or SHA-256) of any other, in hex
+ */
+public record HubFile(String path, long size, String oid, boolean isLfs) {
+    private static final int SHA1_DIGITS = 40;
+    private static final long MAX_BYTES = 1L << 43;
+    private static final Pattern OID = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
+    private static final Pattern FORBIDDEN_IN_PATH = Pattern.compile("[\\p{Cc}\\p{Cs}\\\\]");
+
+    public HubFile {
+        requireValid(path, size, oid);
+    }
+
+    /** Refuses an unsafe path, an impossible size or a malformed hash, with an {@link IllegalArgumentException}. */
+    static void requireValid(String path, long size, String oid) {
+        if (!isSafe(path)) throw new IllegalArgumentException("the path " + TreePaths.quote(path) + " is not allowed");
+        if (size < 0 || size > MAX_BYTES || !OID.matcher(oid).matches()) {
+            throw new IllegalArgumentException(TreePaths.quote(path) + " has no valid size and hash");
+        }
+    }
+
+    private static boolean isSafe(String path) {
+        if (FORBIDDEN_IN_PATH.matcher(path).find() || utf8Bytes(path) > TreeLimits.MAX_PATH_BYTES) return false;
+        for (String name : path.split("/", -1)) {
+            boolean isSpecial = name.isEmpty() || name.equals(".") || name.equals("..");
+            if (isSpecial || utf8Bytes(name) > TreeLimits.MAX_NAME_BYTES) return false;
+        }
+        return true;
+    }
+
+    private static int utf8Bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** Returns a digest that is ready for the file's first byte. */
+    MessageDigest newDigest() {
+        MessageDigest digest = digest(oid.length() == SHA1_DIGITS ? "SHA-1" : "SHA-256");
+        if (!isLfs) digest.update(("blob " + size + "\0").getBytes(StandardCharsets.US_ASCII));
+        return digest;
+    }
+
+    /** Finishes a digest from {@link #newDigest}, and compares it with the hub's hash. */
+    boolean matches(MessageDigest digest) {
+        return HexFormat.of().formatHex(digest.digest()).equals(oid);
+    }
+
+    /** Whether a local file has this file's bytes. */
+    boolean isStoredAt(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) != size) return false;
+        MessageDigest digest = newDigest();
+        try (InputStream in = Files.newInputStream(file)) {
+            in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        }
+        return matches(digest);
+    }
+
+    static MessageDigest digest(String algorithm) {
+        try {
+            return MessageDigest.getInstance(algorithm);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has " + algorithm, e);
+        }
+    }
+}

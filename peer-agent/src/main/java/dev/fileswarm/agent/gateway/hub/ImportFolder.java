@@ -1,0 +1,105 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The folder in which the files of one repository gather until they are pushed. One process at a time holds it. */
+final class ImportFolder implements AutoCloseable {
+    private final Path path;
+    private final FileChannel lock;
+
+    private ImportFolder(Path path, FileChannel lock) {
+        this.path = path;
+        this.lock = lock;
+    }
+
+    /** Locks the repository's folder below the parent, or fails if another import holds it. */
+    static ImportFolder lock(Path parent, HubRepository repository) throws AgentException, IOException {
+        PrivateFiles.createFolder(parent);
+        String name = repository.artifactName().value();
+        FileChannel lock = FileChannel.open(
+                parent.resolve("." + name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        boolean isLocked = false;
+        try {
+            isLocked = tryLock(lock);
+        } finally {
+            if (!isLocked) lock.close();
+        }
+        if (isLocked) return new ImportFolder(parent.resolve(name), lock);
+        throw new AgentException(
+                ErrorCode.FILE_IN_USE, "another import of " + repository + " is running", "wait until it has finished");
+    }
+
+    private static boolean tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /** Keeps what earlier runs left of these files, deletes everything else, and checks that the rest will fit. */
+    void prepare(List<HubFile> files) throws IOException {
+        Set<String> wantedFiles = new HashSet<>();
+        Set<String> wantedFolders = new HashSet<>(Set.of(""));
+        for (HubFile file : files) {
+            wantedFiles.add(file.path());
+            String folder = TreePaths.parent(file.path());
+            while (wantedFolders.add(folder)) folder = TreePaths.parent(folder);
+        }
+        Files.createDirectories(path);
+        long presentBytes = 0;
+        try (Stream<Path> walk = Files.walk(path)) {
+            for (Path entry : walk.toList()) {
+                String relative = path.relativize(entry).toString();
+                if (wantedFiles.contains(relative) && Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    presentBytes += Files.size(entry);
+                } else if (!wantedFolders.contains(relative) || !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    Folders.deleteRecursively(entry);
+                }
+            }
+        }
+        PlainFiles.requireRoom(path, files.stream().mapToLong(HubFile::size).sum() - presentBytes);
+        for (String folder : wantedFolders) Files.createDirectories(path.resolve(folder));
+    }
+
+    /** Copies a file from the first of the snapshots that has the same bytes at its path, if any does. */
+    void reuse(HubFile file, List<Path> snapshots) throws IOException {
+        for (Path snapshot : snapshots) {
+            Path candidate = snapshot.resolve(file.path());
+            if (file.isStoredAt(candidate)) {
+                Files.copy(candidate, path.resolve(file.path()), StandardCopyOption.REPLACE_EXISTING);
+                return;
+            }
+        }
+    }
+
+    void delete() throws IOException {
+        Folders.deleteRecursively(path);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,43 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The file in which a partial import lists what it left out. Clients cache the listing of a commit for ever, so a gateway
+ * needs these entries to give them the true one.
+ */
+public final class OmittedFiles {
+    /** In the root of the tree. */
+    public static final String PATH = ".fileswarm-omitted.json";
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    /** The stored form of a file. */
+    public record Entry(String path, long size, String oid) {
+        public Entry {
+            HubFile.requireValid(path, size, oid);
+        }
+    }
+
+    private OmittedFiles() {}
+
+    static void write(Path root, List<HubFile> files) throws IOException {
+        List<Entry> entries = files.stream()
+                .map(file -> new Entry(file.path(), file.size(), file.oid()))
+                .toList();
+        Files.write(root.resolve(PATH), JSON.writeValueAsBytes(entries));
+    }
+
+    public static List<Entry> parse(byte[] json) throws IOException {
+        try {
+            return List.of(JSON.readValue(json, Entry[].class));
+        } catch (JacksonException e) {
+            throw new IOException(PATH + " is damaged", e);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The files of a commit, divided into those that an import has and those that it leaves out. */
+record Selection(List<HubFile> included, List<HubFile> omitted) {
+    /** Includes what the filter selects and what an earlier import of the commit has. Fails if the filter selects nothing. */
+    static Selection of(
+            HubSource source, List<HubFile> files, PathFilter filter, Optional<EarlierImports.Snapshot> earlier)
+            throws AgentException {
+        List<HubFile> included = new ArrayList<>();
+        List<HubFile> omitted = new ArrayList<>();
+        boolean hasMatch = false;
+        for (HubFile file : files) {
+            boolean isReserved =
+                    file.path().equals(OmittedFiles.PATH) || TreePaths.isBelow(file.path(), OmittedFiles.PATH);
+            if (isReserved) throw HubHttp.invalidAnswer("it lists " + OmittedFiles.PATH + ", a reserved name");
+            boolean matches = filter.selects(file.path(), /* isFolder= */ false);
+            hasMatch |= matches;
+            if (matches || (earlier.isPresent() && earlier.get().has(file))) included.add(file);
+            else omitted.add(file);
+        }
+        if (hasMatch) return new Selection(included, omitted);
+        throw files.isEmpty()
+                ? new AgentException(ErrorCode.HUB_NOT_FOUND, source + " has no files", "check the revision")
+                : new AgentException(
+                        ErrorCode.HUB_NOT_FOUND,
+                        "no file of " + source + " matches the patterns",
+                        "check --include and --exclude; one of its files is "
+                                + TreePaths.quote(files.getLast().path()));
+    }
+
+    ImportReport report(ArtifactVersion version, boolean created, long counter, String commit, long receivedBytes) {
+        return new ImportReport(version, created, counter, commit, included.size(), omitted.size(), receivedBytes);
+    }
+}

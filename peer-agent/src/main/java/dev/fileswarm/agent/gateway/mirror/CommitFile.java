@@ -1,0 +1,41 @@
+package dev.fileswarm.agent.gateway.mirror;
+
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.gateway.hub.HubFile;
+import dev.fileswarm.agent.gateway.hub.HubRepository;
+import dev.fileswarm.agent.tracker.MirrorRecord;
+
+/**
+ * A file of a mirrored commit.
+ *
+ * @param name of its download, and the same in all commits that have the file
+ */
+record CommitFile(MirroredCommit commit, HubFile file, MirrorRecord.Subject subject, String name) {
+    static CommitFile of(MirroredCommit commit, HubFile file) {
+        MirrorRecord.Subject subject = Subjects.file(commit.source().repository(), file);
+        return new CommitFile(commit, file, subject, Subjects.fileName(subject));
+    }
+
+    HubRepository repository() {
+        return commit.source().repository();
+    }
+
+    long sizeBytes() {
+        return file.size();
+    }
+
+    Protocol.Query query(Protocol.Operation operation, long offset, int length) {
+        return new Protocol.Query(operation, commit.source().toString(), file.path(), offset, length);
+    }
+
+    ScopedContent contentOf(MirrorRecord record) throws MirrorException {
+        ScopedContent content = Subjects.contentOf(record);
+        if (content.id().sizeBytes() != sizeBytes()) throw Protocol.malformed("content id");
+        return content;
+    }
+
+    @Override
+    public String toString() {
+        return file.path() + " of " + repository();
+    }
+}

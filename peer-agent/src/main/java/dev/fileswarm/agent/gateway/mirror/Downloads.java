@@ -1,0 +1,104 @@
+package dev.fileswarm.agent.gateway.mirror;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.gateway.cache.IncomingFile;
+import dev.fileswarm.agent.gateway.cache.IncomingFiles;
+import dev.fileswarm.agent.gateway.hub.HubFile;
+import dev.fileswarm.agent.gateway.hub.PartialFile;
+import dev.fileswarm.agent.service.AgentException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The running downloads, at most one for each file. A download goes on when its readers leave. Thread-safe. */
+final class Downloads implements AutoCloseable {
+    private static final int MAX_RUNNING = 64;
+
+    /** Long enough for a gateway's next query to see the failure. */
+    private static final Duration FAILURE_LIFETIME = Duration.ofSeconds(1);
+
+    /** Some clients resume for as long as they get bytes, and would download a wrong file without end. */
+    private static final Duration MISMATCH_LIFETIME = Duration.ofMinutes(1);
+
+    /** Where a file comes from. */
+    interface Source {
+        /** Completes and verifies the copy, and tells {@code notes} of obstacles. */
+        void fill(PartialFile copy, Consumer<String> notes) throws AgentException, IOException, InterruptedException;
+
+        /** Called once the file is in the cache. */
+        void stored(ContentId content) throws AgentException, IOException;
+    }
+
+    private record Failure(MirrorException cause, long expiryNanos) {}
+
+    private final IncomingFiles incoming;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    @GuardedBy("this")
+    private final Map<String, Download> running = new HashMap<>();
+
+    @GuardedBy("this")
+    private final Map<String, Failure> failures = new HashMap<>();
+
+    Downloads(IncomingFiles incoming) {
+        this.incoming = incoming;
+    }
+
+    synchronized Optional<Download> find(String name) {
+        return Optional.ofNullable(running.get(name));
+    }
+
+    /** Whether a download is running or can be resumed. */
+    synchronized boolean isUnfinished(String name) {
+        return running.containsKey(name) || incoming.isInterrupted(name);
+    }
+
+    /** Joins or starts a download. Empty if there is no room for it. Repeats a recent failure. */
+    synchronized Optional<Download> start(String name, HubFile file, Source source)
+            throws MirrorException, IOException, InterruptedException {
+        if (threads.isShutdown()) throw new InterruptedException();
+        failures.values().removeIf(failure -> failure.expiryNanos() - System.nanoTime() <= 0);
+        Failure recent = failures.get(name);
+        if (recent != null) throw recent.cause();
+        if (running.containsKey(name) || running.size() == MAX_RUNNING) return find(name);
+        IncomingFile target = incoming.open(name, file.size()).orElse(null);
+        if (target == null) return Optional.empty();
+        Download download = new Download(target, file.size(), () -> incoming.discardedAtMillis(name));
+        running.put(name, download);
+        threads.execute(() -> {
+            MirrorException failure = null;
+            try (target) {
+                source.fill(PartialFile.open(file, download, _ -> {}), download::setNote);
+                download.complete(source);
+            } catch (AgentException | IOException | InterruptedException | RuntimeException e) {
+                failure = MirrorException.of(e);
+                download.fail(failure);
+            } finally {
+                ended(name, failure);
+            }
+        });
+        return Optional.of(download);
+    }
+
+    private synchronized void ended(String name, @Nullable MirrorException failure) {
+        running.remove(name);
+        if (failure == null) return;
+        Duration lifetime = failure.reason() == MirrorException.Reason.MISMATCH ? MISMATCH_LIFETIME : FAILURE_LIFETIME;
+        failures.put(name, new Failure(failure, System.nanoTime() + lifetime.toNanos()));
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            threads.shutdownNow();
+        }
+        threads.close();
+    }
+}

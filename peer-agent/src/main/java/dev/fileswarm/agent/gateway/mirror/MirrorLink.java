@@ -1,0 +1,42 @@
+package dev.fileswarm.agent.gateway.mirror;
+
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
+import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
+import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
+import java.time.Duration;
+
+/** A gateway's way to one mirror. Thread-safe. */
+sealed interface MirrorLink permits MirrorLink.Own, RemoteMirror {
+    /** An answer that is on its way. */
+    @FunctionalInterface
+    interface Pending {
+        Answer await() throws MirrorException, InterruptedException;
+    }
+
+    PeerName name();
+
+    /** Sends a query. The mirror counts as offline once it has answered nothing for the time of {@code silence}. */
+    Pending send(Query query, Duration silence) throws MirrorException, InterruptedException;
+
+    /** Throws the failure that an answer reports, naming the mirror. */
+    default Answer requireSuccess(Answer answer) throws MirrorException {
+        String failure = answer.status().failure();
+        if (failure == null) return answer;
+        throw new MirrorException(Reason.parse(failure), noteOf(answer));
+    }
+
+    default String noteOf(Answer answer) {
+        return answer.status().note().isEmpty()
+                ? ""
+                : "mirror " + name() + ": " + answer.status().note();
+    }
+
+    /** The mirror in this agent. */
+    record Own(PeerName name, Mirror mirror) implements MirrorLink {
+        @Override
+        public Pending send(Query query, Duration silence) {
+            return () -> requireSuccess(mirror.answer(query));
+        }
+    }
+}

@@ -1,0 +1,7 @@
+package dev.fileswarm.agent.peer.chat;
+
+import dev.fileswarm.agent.base.model.PeerName;
+import java.time.Instant;
+
+/** A private link that is open. */
+public record PrivateLink(PeerName peer, Instant since, boolean byThem) {}

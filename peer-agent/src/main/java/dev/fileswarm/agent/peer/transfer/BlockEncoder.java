@@ -1,0 +1,71 @@
+package dev.fileswarm.agent.peer.transfer;
+
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.peer.delta.DeltaEncoder;
+import dev.fileswarm.agent.peer.wire.Blocks;
+import dev.fileswarm.agent.peer.wire.DeltaBlocks;
+import dev.fileswarm.agent.peer.wire.Frame;
+import dev.fileswarm.agent.peer.wire.Request;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Chooses how one writer sends its blocks: as a delta, compressed, or raw. Not thread-safe. */
+@NullMarked
+final class BlockEncoder {
+    private static final Logger log = LoggerFactory.getLogger(BlockEncoder.class);
+
+    private final Uploads uploads;
+    private final LinkCompression compression;
+    private final DeltaEncoder deltas = new DeltaEncoder();
+
+    /** A frame, and the size of its data. */
+    record Encoded(Frame frame, int dataBytes) {}
+
+    BlockEncoder(Uploads uploads, LinkCompression compression) {
+        this.uploads = uploads;
+        this.compression = compression;
+    }
+
+    /** Encodes blocks for a peer that reads in this scope. A base outside the scope counts as not held. */
+    Encoded encode(ServeJob.OfBlocks job, Blocks blocks, Scope scope) throws InterruptedException {
+        Encoded raw = new Encoded(blocks, blocks.data().remaining());
+        Optional<ContentSource> base = job.asked().base().flatMap(named -> uploads.source(named.content(), scope));
+        if (!compression.shouldEncode(blocks, base.isPresent())) return raw;
+        return delta(job, blocks, base)
+                .map(frame -> new Encoded(frame, frame.data().remaining()))
+                .or(() -> compression
+                        .compress(blocks)
+                        .map(frame -> new Encoded(frame, frame.data().remaining())))
+                .orElse(raw);
+    }
+
+    /** Takes a read permit, which bounds the memory and the processors that all links together use for deltas. */
+    private Optional<DeltaBlocks> delta(ServeJob.OfBlocks job, Blocks blocks, Optional<ContentSource> base)
+            throws InterruptedException {
+        if (base.isEmpty() || !uploads.gate().beginRead(job)) return Optional.empty();
+        try {
+            return compression.timed(() -> encodeAgainst(base.get(), job.asked(), blocks));
+        } finally {
+            uploads.gate().endRead(job);
+            letOthersRun();
+        }
+    }
+
+    private Optional<DeltaBlocks> encodeAgainst(ContentSource base, Request request, Blocks blocks) {
+        try {
+            return deltas.encode(request, blocks, base.asBase());
+        } catch (IOException | RuntimeException e) {
+            log.debug("{} is unusable as a base: {}", base.content().shortForm(), e.toString());
+            return Optional.empty();
+        }
+    }
+
+    // Small deltas never fill the socket, and a virtual thread that never blocks keeps its carrier.
+    @SuppressWarnings("ThreadPriorityCheck")
+    private static void letOthersRun() {
+        Thread.yield();
+    }
+}

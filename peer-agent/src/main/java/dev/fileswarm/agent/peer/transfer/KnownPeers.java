@@ -1,0 +1,135 @@
+package dev.fileswarm.agent.peer.transfer;
+
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.peer.transport.UnusableFileException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The pinned keys of signers and of partners in private chat. Data links use no pins. The file has a line for each name,
+ * {@code TRACKER NAME KEY}, and {@code #} begins a comment. Thread-safe; other processes may use the same file.
+ */
+public final class KnownPeers {
+    /** What is of interest is ASCII; what else stands there stays as it is. */
+    private static final Charset ANY_BYTES = StandardCharsets.ISO_8859_1;
+
+    private final Path file;
+
+    public KnownPeers(Path file) {
+        this.file = file;
+    }
+
+    /** The key that the name is pinned to. */
+    public synchronized Optional<PeerKey> keyOf(String trackerId, PeerName name) throws IOException {
+        return find(lines(), trackerId, name);
+    }
+
+    /** The pinned key of each name in a cluster, as text. */
+    public synchronized Map<String, String> all(String trackerId) throws IOException {
+        Map<String, String> pins = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String line : lines()) {
+            String[] words = line.strip().split("\\s+");
+            if (words.length == 3 && words[0].equals(trackerId)) pins.putIfAbsent(words[1], words[2]);
+        }
+        return pins;
+    }
+
+    /**
+     * Pins the name to the key unless it is pinned already.
+     *
+     * @return the key that the name is pinned to now
+     */
+    public synchronized PeerKey pin(String trackerId, PeerName name, PeerKey key) throws IOException {
+        Optional<PeerKey> known = find(lines(), trackerId, name);
+        if (known.isPresent()) return known.get();
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        try (FileChannel channel = FileChannel.open(
+                        file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                FileLock _ = channel.lock()) {
+            Optional<PeerKey> pinnedMeanwhile = find(lines(), trackerId, name);
+            if (pinnedMeanwhile.isPresent()) return pinnedMeanwhile.get();
+            String line = (endsInLine(channel) ? "" : "\n") + trackerId + " " + name + " " + key + "\n";
+            ByteBuffer bytes = StandardCharsets.UTF_8.encode(line);
+            channel.position(channel.size());
+            while (bytes.hasRemaining()) channel.write(bytes);
+            channel.force(true);
+            return key;
+        } catch (IOException e) {
+            throw UnusableFileException.naming(file, e);
+        }
+    }
+
+    /**
+     * Pins the name to this key in place of any other. The key is overwritten in place, so that the name is never unpinned, and
+     * a pin that another process appends meanwhile is kept.
+     */
+    public synchronized void accept(String trackerId, PeerName name, PeerKey key) throws IOException {
+        if (pin(trackerId, name, key).equals(key)) return;
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            long offset = 0;
+            for (String line : Files.readString(file, ANY_BYTES).split("[\r\n]")) {
+                String[] words = line.strip().split("\\s+");
+                if (isFor(words, trackerId, name)) {
+                    ByteBuffer bytes = ANY_BYTES.encode(key.toString());
+                    channel.position(offset + line.lastIndexOf(words[2]));
+                    while (bytes.hasRemaining()) channel.write(bytes);
+                    break;
+                }
+                offset += line.length() + 1;
+            }
+            channel.force(true);
+        } catch (IOException e) {
+            throw UnusableFileException.naming(file, e);
+        }
+    }
+
+    /** What to try when a name has another key than the pinned one. */
+    public static String howToAccept(PeerName name) {
+        return "ask " + name + " for the fingerprint over another channel, then accept it: fileswarm fingerprint "
+                + name + " --accept FINGERPRINT";
+    }
+
+    private List<String> lines() throws IOException {
+        UnusableFileException.refuseFolder(file);
+        return Files.exists(file) ? Files.readAllLines(file, ANY_BYTES) : List.of();
+    }
+
+    private Optional<PeerKey> find(List<String> lines, String trackerId, PeerName name) throws IOException {
+        for (int number = 1; number <= lines.size(); number++) {
+            String[] words = lines.get(number - 1).strip().split("\\s+");
+            if (!isFor(words, trackerId, name)) continue;
+            try {
+                return Optional.of(PeerKey.parse(words[2]));
+            } catch (IllegalArgumentException e) {
+                throw new UnusableFileException(
+                        file + ", line " + number + ": not a key (" + e.getMessage() + ")",
+                        "correct the line, or take it out to have the next key that is seen remembered",
+                        e);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isFor(String[] words, String trackerId, PeerName name) {
+        return words.length == 3 && words[0].equals(trackerId) && words[1].equalsIgnoreCase(name.value());
+    }
+
+    private static boolean endsInLine(FileChannel channel) throws IOException {
+        if (channel.size() == 0) return true;
+        ByteBuffer last = ByteBuffer.allocate(1);
+        channel.read(last, channel.size() - 1);
+        return last.get(0) == '\n';
+    }
+}

@@ -1,0 +1,94 @@
+package dev.fileswarm.agent.peer.transfer;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.peer.wire.Frame;
+import dev.fileswarm.agent.peer.wire.Goodbye;
+import dev.fileswarm.agent.peer.wire.MirrorFrame;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a link's writer has to do: short frames first, then what is held, then what was asked for, in the order in which it was
+ * asked. Bounded, whatever the other side does or fails to read. Not thread-safe: guarded by its connection's lock.
+ */
+final class Outbox {
+    /** Short frames that may wait; more pile up only for a peer that asks and does not read. */
+    static final int MAX_FRAMES = 4_096;
+
+    /** What the writer does next. */
+    sealed interface Work {
+        record Frames(List<Frame> frames) implements Work {}
+
+        /** Tell all that is held of the content. */
+        record TellHeld(ContentId content) implements Work {}
+
+        record Serve(ServeJob job) implements Work {}
+
+        /** Close this direction. */
+        record Finish() implements Work {}
+    }
+
+    private final News news = new News();
+    private final ArrayDeque<Frame> frames = new ArrayDeque<>();
+    private final ArrayDeque<ServeJob> jobs = new ArrayDeque<>();
+    private boolean isClosing;
+    private int mirrorAnswers;
+
+    /** @return false if too many are waiting */
+    boolean add(Frame frame) {
+        if (isClosing) return true;
+        frames.add(frame);
+        if (frame instanceof MirrorFrame.Answer && ++mirrorAnswers == MirrorCalls.MAX_OPEN + 1) return false;
+        return frames.size() <= MAX_FRAMES;
+    }
+
+    void addJob(ServeJob job) {
+        if (!isClosing) jobs.add(job);
+    }
+
+    News news() {
+        return news;
+    }
+
+    /** Drops everything but the goodbye, if there is one, and then closes. */
+    void close() {
+        isClosing = true;
+        Frame last = frames.peekLast();
+        frames.clear();
+        jobs.clear();
+        if (last instanceof Goodbye) frames.add(last);
+    }
+
+    /** The job with this number is not wanted any more. */
+    void dropJob(int request) {
+        jobs.removeIf(job -> job.request() == request);
+    }
+
+    /** Whether the job is the next one still; false once it was dropped. */
+    boolean isWanted(ServeJob job) {
+        return jobs.peek() == job;
+    }
+
+    /** The job has its whole answer. */
+    void finished(ServeJob job) {
+        jobs.remove(job);
+    }
+
+    boolean hasWork(long nowNanos) {
+        return isClosing || !frames.isEmpty() || news.nanosToDue(nowNanos) == 0 || !jobs.isEmpty();
+    }
+
+    /** What to do next; null if there is nothing. A job stays in place until it is {@link #finished}. */
+    Work next(long nowNanos) {
+        if (!frames.isEmpty()) {
+            List<Frame> all = new ArrayList<>(frames);
+            frames.clear();
+            mirrorAnswers = 0;
+            return new Work.Frames(all);
+        }
+        if (!isClosing && news.nanosToDue(nowNanos) == 0) return news.take(nowNanos);
+        if (!jobs.isEmpty()) return new Work.Serve(jobs.peek());
+        return isClosing ? new Work.Finish() : null;
+    }
+}

@@ -1,0 +1,604 @@
+package dev.fileswarm.agent.peer.transfer;
+
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerAddress;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.peer.session.Action;
+import dev.fileswarm.agent.peer.session.HelloCheck;
+import dev.fileswarm.agent.peer.session.Session;
+import dev.fileswarm.agent.peer.transport.Lane;
+import dev.fileswarm.agent.peer.transport.LaneFigures;
+import dev.fileswarm.agent.peer.transport.Lanes;
+import dev.fileswarm.agent.peer.transport.Link;
+import dev.fileswarm.agent.peer.wire.AcceptCompression;
+import dev.fileswarm.agent.peer.wire.CloseReason;
+import dev.fileswarm.agent.peer.wire.DeltaBase;
+import dev.fileswarm.agent.peer.wire.Follow;
+import dev.fileswarm.agent.peer.wire.Frame;
+import dev.fileswarm.agent.peer.wire.HashesRequest;
+import dev.fileswarm.agent.peer.wire.Hello;
+import dev.fileswarm.agent.peer.wire.LaneOffer;
+import dev.fileswarm.agent.peer.wire.MirrorFrame;
+import dev.fileswarm.agent.peer.wire.PresentGrant;
+import dev.fileswarm.agent.peer.wire.PrivateText;
+import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Suggest;
+import dev.fileswarm.agent.peer.wire.WireException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * Runs a session on a link: one thread reads, one writes, and whoever calls the methods of {@link RemotePeer} is a third.
+ *
+ * <p>One lock guards the session and the outbox; nothing waits and nobody is called while it is held. Followers are called by
+ * the reader.
+ */
+final class PeerConnection implements Leading.Led {
+
+    private final Link link;
+    private final Clock clock;
+    private final PoolSettings settings;
+    private final Owner owner;
+    private final LinkWriter writer;
+    private final Uploads uploads;
+    private final LinkCompression compression;
+    private final LinkGrants grants;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Session session; // guarded by lock
+    private final Outbox outbox = new Outbox(); // guarded by lock
+    private final Followers followers;
+    private final Deliveries deliveries;
+    private final BlockDecoder decoder;
+    private final ConnectionLane lane; // guarded by lock
+
+    private volatile PeerName name; // set once, when the session opens
+    private volatile long openedNanos;
+    private volatile Action.Close ending; // set once, when the session closes
+    private volatile long endNanos;
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private long idleSinceNanos; // guarded by lock
+
+    /** Who runs the connections. Called without any lock held. */
+    interface Owner {
+        /** The other side proved who it is. @return why the link is not wanted nevertheless, if so */
+        Optional<HelloCheck.Rejection> opened(PeerConnection connection);
+
+        /** The other side wants to know what is held of the content. */
+        void followed(PeerConnection connection, ContentId content);
+
+        /** The other side asks for blocks. */
+        void asked(PeerConnection connection, Request request);
+
+        /** The other side wants nothing more of the content. */
+        void unfollowed(PeerConnection connection, ContentId content, Follow.Wish why);
+
+        /** The other side said something privately. Called by the reader. */
+        void toldPrivately(PeerConnection connection, PrivateText said);
+
+        void toldMirror(PeerConnection connection, MirrorFrame frame);
+
+        /** The connection has ended, whether it was open or not. Called once. */
+        void ended(PeerConnection connection, CloseReason reason, String why);
+    }
+
+    PeerConnection(
+            Link link,
+            Lanes lanes,
+            Hello ours,
+            HelloCheck check,
+            LinkGrants grants,
+            Uploads uploads,
+            Owner owner,
+            PoolSettings settings,
+            Clock clock) {
+        this.link = link;
+        this.clock = clock;
+        this.settings = settings;
+        this.owner = owner;
+        this.grants = grants;
+        this.idleSinceNanos = clock.nanos();
+        this.session = new Session(ours, check, settings.times(), clock.nanos());
+        this.compression = new LinkCompression(settings.compression(), clock);
+        this.writer = new LinkWriter(link, lock, outbox, uploads, grants::scopeOf, compression, this::served, clock);
+        this.uploads = uploads;
+        this.followers = new Followers(lock);
+        this.decoder = new BlockDecoder(lock, session, followers, compression);
+        this.deliveries = new Deliveries(this, owner, followers);
+        this.lane = new ConnectionLane(link, lanes, lock, new LaneConnection());
+    }
+
+    void start() {
+        run(session::start);
+        new LinkThreads(link, this).start(writer);
+    }
+
+    @Override
+    public PeerName name() {
+        return name;
+    }
+
+    @Override
+    public PeerKey key() {
+        return link.remoteKey();
+    }
+
+    @Override
+    public PeerAddress address() {
+        return link.remoteAddress();
+    }
+
+    boolean isDialled() {
+        return link.isDialled();
+    }
+
+    long openedNanos() {
+        return openedNanos;
+    }
+
+    boolean isOpen() {
+        return name != null && ending == null;
+    }
+
+    @Override
+    public void follow(ContentId content, Follower follower, TransportChoice choice) {
+        Optional<Frame> announcement = follower.base().flatMap(_ -> compression.deltaAnnouncementFor(content));
+        lock.lock();
+        try {
+            if (!session.isClosed()) {
+                if (followers.isEmpty()) lane.resumed();
+                if (followers.put(content, new Following(follower, choice))) {
+                    queue(session.unfollow(content, Follow.Wish.DONE)); // whoever followed before does no more
+                }
+                announcement.ifPresent(this::send);
+                presentGrant(content, follower.scope());
+                queue(session.follow(content));
+                // agreed on while the peer tells what it holds, so that the first requests need not wait for it
+                if (choice == TransportChoice.UDP) lane.bringAbout();
+                return;
+            }
+        } finally {
+            lock.unlock();
+        }
+        Action.Close end = ending;
+        Thread.ofVirtual()
+                .name("fileswarm-gone-" + link.remoteAddress())
+                .start(() -> follower.gone(end.reason(), end.why()));
+    }
+
+    @Override
+    public void unfollow(ContentId content, Follow.Wish why) {
+        run(() -> endFollowing(content, why));
+    }
+
+    private List<Action> endFollowing(ContentId content, Follow.Wish why) {
+        followers.remove(content);
+        if (!session.isFollowedByThem(content)) outbox.news().unfollowed(content);
+        return session.unfollow(content, why);
+    }
+
+    @Override
+    public int request(ContentId content, BlockRun run) {
+        Optional<Frame> announcement = compression.announcementFor(content);
+        lock.lock();
+        try {
+            announcement.ifPresent(this::send);
+            boolean onLane = followers
+                    .of(content)
+                    .map(following -> lane.isFor(following.choice))
+                    .orElse(false);
+            Optional<DeltaBase> base = followers
+                    .of(content)
+                    .filter(_ -> compression.mayRequestDeltas(content))
+                    .flatMap(following -> following.deltas)
+                    .flatMap(deltas -> deltas.baseFor(content, run));
+            Optional<Request> request = session.requestBlocks(content, run, base, onLane);
+            if (onLane) request.ifPresent(lane::request);
+            else request.ifPresent(this::send);
+            return request.map(Request::request).orElse(0);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public int requestChunkHashes(ContentId content, int first, int count) {
+        return requestHashes(content, HashesRequest.Level.CHUNKS, new ChunkIndex(0), first, count);
+    }
+
+    @Override
+    public int requestBlockHashes(ContentId content, ChunkIndex chunk, int first, int count) {
+        return requestHashes(content, HashesRequest.Level.BLOCKS, chunk, first, count);
+    }
+
+    private int requestHashes(ContentId content, HashesRequest.Level level, ChunkIndex chunk, int first, int count) {
+        lock.lock();
+        try {
+            Optional<HashesRequest> request = session.requestHashes(content, level, chunk, first, count);
+            request.ifPresent(this::send);
+            return request.map(HashesRequest::request).orElse(0);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void cancel(int request) {
+        run(() -> {
+            lane.cancelled(request);
+            return session.cancel(request);
+        });
+    }
+
+    @Override
+    public Carried carried(ContentId content) {
+        lock.lock();
+        try {
+            return followers
+                    .of(content)
+                    .map(following -> Carried.of(following.tcpBytes(), following.udpBytes(), lane.figures()))
+                    .orElse(Carried.NOTHING);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public Datagrams datagrams() {
+        return Datagrams.of(laneFigures());
+    }
+
+    /** How its lane does, or did; null if there has never been one that worked. */
+    LaneFigures laneFigures() {
+        lock.lock();
+        try {
+            return lane.figures();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void close(CloseReason reason, String why) {
+        run(() -> session.close(reason, why));
+    }
+
+    /** Closes the link without telling the other side why. */
+    void closeSilently(CloseReason reason, String why) {
+        run(() -> session.closeSilently(reason, why));
+    }
+
+    /** Waits until the link has ended, at most until the time. */
+    void awaitEnd(long deadlineNanos) {
+        try {
+            ended.await(deadlineNanos - clock.nanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Ends the link without waiting for anything. */
+    void abort() {
+        link.close();
+    }
+
+    /** Whether nothing can come over the link any more, though it has not failed. Called by the pool's timer. */
+    boolean isStranded() {
+        return link.isStranded();
+    }
+
+    /** Gives the link up without a goodbye, which would not arrive. */
+    void giveUp(String why) {
+        lost(why);
+        link.close();
+    }
+
+    void sendMirror(MirrorFrame frame) {
+        run(() -> {
+            idleSinceNanos = clock.nanos();
+            return List.of(new Action.Send(frame));
+        });
+    }
+
+    /** Sends what is said privately. */
+    void sayPrivately(PrivateText said) {
+        run(() -> session.sayPrivately(said));
+    }
+
+    /** Whether the other side fetches the content, and has told that it holds the chunk. */
+    boolean hasFetched(ContentId content, ChunkIndex chunk) {
+        lock.lock();
+        try {
+            return outbox.news().isFetchedByThem(content, chunk);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Tells the other side, if it wants to know, of a chunk that is held in addition.
+     *
+     * @param isCommon see {@link News}
+     * @param pauseNanos the least time between two times of telling
+     */
+    void tellHeldMore(ContentId content, ChunkIndex chunk, boolean isCommon, long pauseNanos) {
+        lock.lock();
+        try {
+            if (!session.isFollowedByThem(content)) return;
+            if (isCommon) outbox.news().addCommon(content, chunk, pauseNanos, clock.nanos());
+            else outbox.news().addHeldMore(content, List.of(chunk), pauseNanos);
+            writer.wake();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void listen(ContentId content, Follower ear) {
+        run(() -> {
+            if (session.isClosed() || followers.of(content).isPresent()) return List.of();
+            followers.put(content, new Following(ear, TransportChoice.TCP));
+            presentGrant(content, ear.scope());
+            return session.follow(content);
+        });
+    }
+
+    @Override
+    public void endListening(ContentId content, Follower ear) {
+        run(() -> {
+            boolean isListening = followers
+                    .of(content)
+                    .filter(following -> following.follower == ear)
+                    .isPresent();
+            return isListening ? endFollowing(content, Follow.Wish.DONE) : List.of();
+        });
+    }
+
+    @Override
+    public void suggest(ContentId content, List<ChunkIndex> chunks) {
+        run(() ->
+                session.isFollowedByThem(content) ? List.of(new Action.Send(new Suggest(content, chunks))) : List.of());
+    }
+
+    /** Does nothing where the other side does not want to know. */
+    @Override
+    public void tellHeld(ContentId content) {
+        run(() -> {
+            if (session.isFollowedByThem(content)) outbox.news().addHeld(content);
+            return List.of();
+        });
+    }
+
+    @Override
+    public Scope scopeOf(ContentId content) {
+        return grants.scopeOf(content);
+    }
+
+    /** Called by the reader before it takes the next frame. */
+    void takeGrant(PresentGrant presented) {
+        grants.take(presented);
+        tellHeld(presented.content());
+    }
+
+    /** Presents this agent's new grant for a scope. */
+    void renewGrant(Scope scope) {
+        run(() -> {
+            followers.inScope(scope).forEach(content -> presentGrant(content, scope));
+            return List.of();
+        });
+    }
+
+    LinkGrants grants() {
+        return grants;
+    }
+
+    private void presentGrant(ContentId content, Scope scope) {
+        if (session.isOpen()) grants.own(content, scope).ifPresent(this::send);
+    }
+
+    /** Time has passed. */
+    void tick() {
+        long nowNanos = clock.nanos();
+        run(() -> {
+            if (writer.isStalled(nowNanos, settings.writeStall())) {
+                return session.close(CloseReason.TIMED_OUT, "does not read what is sent");
+            }
+            if (!session.isIdle() || !session.isOpen()) idleSinceNanos = nowNanos;
+            if (nowNanos - idleSinceNanos >= settings.idle().toNanos()) {
+                return session.close(CloseReason.DONE, "not needed for a while");
+            }
+            return session.tick(nowNanos);
+        });
+        if (ending != null && nowNanos - endNanos >= settings.farewell().toNanos()) link.close();
+    }
+
+    /** Why the session has closed, once it has. */
+    Optional<Action.Close> ending() {
+        return Optional.ofNullable(ending);
+    }
+
+    void lost(String why) {
+        run(() -> session.lost(why));
+    }
+
+    /** Called by the reader of the link or of its lane. */
+    void take(Frame frame, boolean onLane) throws WireException {
+        BlockDecoder.Decoded decoded = decoder.decode(frame);
+        deliveries.deliver(
+                queued(() -> session.received(decoded.frame(), clock.nanos())), onLane, decoded.savedBytes());
+    }
+
+    void bidFarewell() {
+        followers.bidFarewell(ending.reason(), ending.why());
+        owner.ended(this, ending.reason(), ending.why());
+        ended.countDown();
+    }
+
+    private void served(ServeJob job) {
+        session.answered(job.request());
+    }
+
+    /** Runs a command of the session; what is left to do afterwards never needs the reader. */
+    private void run(Supplier<List<Action>> command) {
+        queued(command);
+    }
+
+    /** Runs the session and queues for the writer what is the writer's. @return all actions */
+    private List<Action> queued(Supplier<List<Action>> step) {
+        lock.lock();
+        try {
+            List<Action> actions = step.get();
+            queue(actions);
+            return actions;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void queue(List<Action> actions) {
+        for (Action action : actions) {
+            switch (action) {
+                case Action.Send(Frame frame) -> send(frame);
+                case Action.ServeBlocks(Request request, boolean onLane) ->
+                    serve(new ServeJob.OfBlocks(request), onLane);
+                case Action.ServeHashes(HashesRequest request) -> serve(new ServeJob.OfHashes(request), false);
+                case Action.StopServing(int request) -> {
+                    outbox.dropJob(request);
+                    lane.dropJob(request);
+                }
+                case Action.TakeLaneOffer(LaneOffer offer) -> takeOffer(offer);
+                case Action.TakeCompression(AcceptCompression accepted) ->
+                    compression.peerAccepts(accepted).ifPresent(this::send);
+                case Action.EndLane(int number) -> lane.ended(number);
+                case Action.AnnounceHeld(ContentId content) -> outbox.news().addHeld(content);
+                case Action.TellHeld(ContentId content, ChunkSet held) -> {
+                    boolean hasLostSome = outbox.news().theyHold(content, held);
+                    if (hasLostSome && session.isFollowedByThem(content))
+                        outbox.news().addHeld(content);
+                }
+                case Action.TellHeldMore(ContentId content, List<ChunkIndex> chunks) ->
+                    outbox.news().theyHoldMore(content, chunks);
+                case Action.TellUnfollowed(ContentId content, Follow.Wish _) -> {
+                    if (followers.of(content).isEmpty()) outbox.news().unfollowed(content);
+                }
+                case Action.Close close -> end(close);
+                default -> {} // delivered by the reader
+            }
+        }
+        writer.wake();
+    }
+
+    private void send(Frame frame) {
+        if (outbox.add(frame)) {
+            writer.wake();
+        } else {
+            queue(session.close(CloseReason.FLOODING, "too much waits for being read"));
+        }
+    }
+
+    private void takeOffer(LaneOffer offer) {
+        try {
+            lane.offered(offer);
+        } catch (WireException e) {
+            queue(session.broken(e));
+        }
+    }
+
+    private void serve(ServeJob job, boolean onLane) {
+        if (onLane ? lane.serve(job) : writer.mayServe(job)) {
+            if (!onLane) outbox.addJob(job);
+        } else {
+            session.answered(job.request());
+            send(writer.busy(job));
+        }
+    }
+
+    private void end(Action.Close close) {
+        endNanos = clock.nanos();
+        ending = close;
+        outbox.close();
+        lane.close();
+    }
+
+    void opened(Hello theirs) {
+        openedNanos = clock.nanos();
+        name = theirs.name();
+        owner.opened(this).ifPresent(rejection -> close(rejection.reason(), rejection.why()));
+    }
+
+    /** Counts bytes of a content that came, before its follower hears of them. */
+    void came(ContentId content, int bytes, boolean onLane) {
+        lock.lock();
+        try {
+            followers.of(content).ifPresent(following -> following.came(onLane, bytes));
+        } finally {
+            lock.unlock();
+        }
+        lane.came(bytes, onLane);
+    }
+
+    /** What the lane needs of this connection. */
+    private final class LaneConnection implements ConnectionLane.Connection, LaneThreads.Reader {
+        @Override
+        public void send(Frame frame) {
+            PeerConnection.this.send(frame);
+        }
+
+        @Override
+        public RunningLane start(Lane started) {
+            Outbox laneOutbox = new Outbox();
+            LinkWriter laneWriter = new LinkWriter(
+                    started,
+                    lock,
+                    laneOutbox,
+                    uploads,
+                    grants::scopeOf,
+                    compression,
+                    PeerConnection.this::served,
+                    clock);
+            new LaneThreads(started, link.remoteAddress().toString(), this).start(laneWriter, () -> name);
+            return new RunningLane(started, laneOutbox, laneWriter);
+        }
+
+        @Override
+        public boolean received(Frame answer) throws WireException {
+            take(answer, true);
+            return ending == null;
+        }
+
+        @Override
+        public void broken(WireException why) {
+            run(() -> session.broken(why));
+        }
+
+        @Override
+        public void failed() {
+            run(() -> session.close(CloseReason.DONE, "internal error"));
+        }
+
+        @Override
+        public void lost() {
+            deliveries.deliver(queued(session::laneLost), true);
+        }
+
+        @Override
+        public long nowNanos() {
+            return clock.nanos();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name + " at " + link.remoteAddress();
+    }
+}

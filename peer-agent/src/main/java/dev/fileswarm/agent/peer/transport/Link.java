@@ -1,0 +1,35 @@
+package dev.fileswarm.agent.peer.transport;
+
+import dev.fileswarm.agent.base.model.PeerKey;
+import java.io.IOException;
+import java.util.OptionalLong;
+
+/** An encrypted connection to whoever has {@link #remoteKey}. */
+public interface Link extends FrameChannel {
+    /** The key that the other side proved to have. */
+    PeerKey remoteKey();
+
+    /** Whether this side dialled. */
+    boolean isDialled();
+
+    /** The shortest round trip so far, in ns, without the time that either side's code takes; empty where nobody knows. */
+    OptionalLong leastRttNanos();
+
+    /**
+     * Whether this machine has lost the address that the connection goes from, as when it changes networks: nothing comes any more,
+     * and yet sending does not fail. Asked again and again, by one thread.
+     */
+    default boolean isStranded() {
+        return false;
+    }
+
+    /** Waits until the other side has closed its direction, throwing away what still comes. Called by the receiving thread. */
+    void drain() throws IOException;
+
+    /**
+     * Bytes that both ends of this connection can compute from the context, and nobody else.
+     *
+     * @throws IOException if the connection cannot give them
+     */
+    byte[] exportKeys(byte[] context, int length) throws IOException;
+}

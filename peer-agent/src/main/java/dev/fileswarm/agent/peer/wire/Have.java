@@ -1,0 +1,18 @@
+package dev.fileswarm.agent.peer.wire;
+
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+
+/**
+ * All that the sender holds of a content now.
+ *
+ * @param held handed over with the frame: whoever made it changes it no more
+ */
+public record Have(ContentId content, ChunkSet held) implements Frame {
+    public Have {
+        int chunks = content.layout().chunkCount();
+        if (held.chunkCount() != chunks) {
+            throw Check.unexpected("map", chunks + " chunks", held.chunkCount() + " chunks");
+        }
+    }
+}

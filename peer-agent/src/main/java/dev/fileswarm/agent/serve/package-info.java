@@ -1,6 +1,0 @@
-/**
- * Offered and downloaded files as holds of the library, and the watching of shared folders.
- *
- * <p>Knows no socket and no tracker.
- */
-package dev.fileswarm.agent.serve;

@@ -1,0 +1,95 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Finds a tag's last good version. The tracker says which moves were good, but a version counts only if a valid move of that
+ * tag names it. So the tracker cannot bring in a version that the tag never had. Thread-safe.
+ */
+final class GoodVersions {
+    private final TrackerClient tracker;
+    private final Supplier<Verifier> verifiers;
+
+    GoodVersions(TrackerClient tracker, Supplier<Verifier> verifiers) {
+        this.tracker = tracker;
+        this.verifiers = verifiers;
+    }
+
+    /** The version that the move after {@code current} signs as {@code previous}. */
+    Optional<Reference.Version> previousAfter(SignedTag current) throws IOException {
+        return firstValid(current, history(current).goodVersions());
+    }
+
+    /** The version that a rollback of {@code current} goes to. Only {@code further} goes on after a rollback. */
+    Reference.Version rollbackTarget(SignedTag current, boolean further) throws AgentException, IOException {
+        TagHistory history = history(current);
+        return firstValid(current, further ? history.furtherTargets() : history.rollbackTargets())
+                .orElseThrow(() -> noTarget(current, history, further));
+    }
+
+    private TagHistory history(SignedTag move) throws TrackerException {
+        return tracker.rollouts()
+                .history(move.version().owner(), move.version().name(), new Reference.Tag(move.name()));
+    }
+
+    private Optional<Reference.Version> firstValid(SignedTag current, List<TagHistory.GoodVersion> candidates)
+            throws IOException {
+        for (TagHistory.GoodVersion candidate : candidates) {
+            if (isValid(current, candidate.signedBy())) return Optional.of(new Reference.Version(candidate.number()));
+        }
+        return Optional.empty();
+    }
+
+    private boolean isValid(SignedTag current, TagHistory.Move move) throws IOException {
+        SignedVersion tagged = current.version();
+        try {
+            SignedVersion version = move.version() == tagged.number()
+                    ? tagged
+                    : tracker.artifacts().version(tagged.owner(), tagged.name(), move.version());
+            SignedTag signed =
+                    new SignedTag(current.name(), move.counter(), move.attributes(), move.signature(), version);
+            verifiers.get().verify(referenceOf(current), signed);
+            return version.number() == move.version();
+        } catch (AgentException refused) {
+            return false;
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.VERSION_NOT_FOUND)) return false;
+            throw e;
+        }
+    }
+
+    private static Reference referenceOf(SignedTag move) {
+        return new Reference(move.version().owner(), move.version().name(), new Reference.Tag(move.name()));
+    }
+
+    private static AgentException noTarget(SignedTag current, TagHistory history, boolean further) {
+        Reference tag = referenceOf(current);
+        String goFurther = further || history.furtherTargets().isEmpty()
+                ? ""
+                : "go back to v" + history.furtherTargets().getFirst().number() + ": fileswarm rollback "
+                        + ShellWord.of(tag) + " --further; or ";
+        String state = history.endsWithRollback() && !further
+                ? " is already back at v" + current.version().number()
+                : " is v" + current.version().number() + " and has no earlier good version to go back to";
+        return new AgentException(
+                AgentException.Kind.FAILED,
+                "no-previous-version",
+                tag + state,
+                goFurther + "name a version: fileswarm rollout start "
+                        + ShellWord.of(tag.withSelector(Reference.Tag.LATEST)) + ":VERSION"
+                        + (tag.selector().equals(Reference.Tag.LATEST) ? "" : " --tag " + current.name()));
+    }
+}

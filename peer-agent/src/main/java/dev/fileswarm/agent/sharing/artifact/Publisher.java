@@ -1,0 +1,266 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.PublishedVersion;
+import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.sharing.artifact.Phases.Phase;
+import dev.fileswarm.agent.tracker.ArtifactClient;
+import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Numbers, signs and publishes versions and tag moves, as their artifact's owner or writer.
+ *
+ * <p>Not thread-safe: two calls could sign the same version in the same millisecond. The tracker would take the second for
+ * a repeat, and this peer would record a tag counter that the tracker never stored.
+ */
+final class Publisher {
+    /** Every conflict means that another publish succeeded, so this many concurrent publishers all finish. */
+    private static final int MAX_ATTEMPTS = 10;
+
+    private final ArtifactClient tracker;
+    private final Phases phases;
+    private final GoodVersions goodVersions;
+    private final Signatures signatures;
+    private final Supplier<Verifier> verifiers;
+    private final VersionHistory history;
+    private final Clock clock;
+
+    /** The fields of a version that the caller chooses. */
+    record Draft(String tree, ContentId body, long size, long files, String message, Map<String, String> attributes) {
+        /** The cut list is only a hint for updates, so it does not tell versions apart. */
+        boolean matches(SignedVersion version) {
+            return version.tree().equals(tree)
+                    && attributes.entrySet().stream()
+                            .filter(attribute -> !attribute.getKey().equals(TreeRequest.CUTS_ATTRIBUTE))
+                            .allMatch(version.attributes().entrySet()::contains);
+        }
+    }
+
+    /**
+     * A wanted move.
+     *
+     * @param strategy null to leave a rollout of the same version as it is, and to use no strategy for another version
+     */
+    record Move(Reference.Tag tag, @Nullable Strategy strategy, boolean isRollback) {
+        Move(Reference.Tag tag, @Nullable Strategy strategy) {
+            this(tag, strategy, /* isRollback= */ false);
+        }
+
+        static Move back(Reference.Tag tag, Strategy strategy) {
+            return new Move(tag, strategy, /* isRollback= */ true);
+        }
+    }
+
+    Publisher(
+            ArtifactClient tracker,
+            Phases phases,
+            GoodVersions goodVersions,
+            Signatures signatures,
+            Supplier<Verifier> verifiers,
+            VersionHistory history,
+            Clock clock) {
+        this.tracker = tracker;
+        this.phases = phases;
+        this.goodVersions = goodVersions;
+        this.signatures = signatures;
+        this.verifiers = verifiers;
+        this.history = history;
+        this.clock = clock;
+    }
+
+    PublishedVersion publish(WriteAccess artifact, Draft draft, Move move) throws IOException {
+        return retryingConflicts(() -> new Attempt(artifact, move).publish(draft));
+    }
+
+    /** Points a tag at a version that the caller has verified. */
+    TagChange tag(WriteAccess artifact, SignedVersion version, Move move) throws IOException {
+        return retryingConflicts(() -> new Attempt(artifact, move).point(version));
+    }
+
+    /** One try, based on one reading of the artifact's state. */
+    private final class Attempt {
+        private final WriteAccess artifact;
+        private final Move wanted;
+        private final Verifier verifier = verifiers.get();
+        private final ArtifactClient.Sequence sequence;
+
+        /** With their signatures unchecked. */
+        private final List<SignedTag> tags;
+
+        /** The wanted tag's last move, if it is valid. */
+        private final Optional<SignedTag> current;
+
+        Attempt(WriteAccess artifact, Move wanted) throws IOException {
+            this.artifact = artifact;
+            this.wanted = wanted;
+            // The sequence is read first, so that a publish of the same tree is either seen below or causes a conflict.
+            this.sequence = tracker.sequence(artifact.owner(), artifact.name());
+            this.tags = orNone(() -> tracker.tags(artifact.owner(), artifact.name()));
+            this.current = lastValidMove();
+        }
+
+        PublishedVersion publish(Draft draft) throws IOException {
+            Optional<SignedVersion> existing = reusable(draft);
+            if (existing.isPresent()) {
+                TagChange change = point(existing.get());
+                return new PublishedVersion(change.version(), false, change.moved(), change.counter());
+            }
+            SignedTag move = signMove(signVersion(draft));
+            tracker.publish(move);
+            history.record(move);
+            return new PublishedVersion(
+                    ArtifactVersion.of(move.version()).withoutCopyCount(), true, true, move.counter());
+        }
+
+        TagChange point(SignedVersion version) throws IOException {
+            boolean isUnchanged = current.isPresent() && isAsWanted(current.get(), version);
+            SignedTag move = isUnchanged ? current.get() : signMove(version);
+            if (!isUnchanged) tracker.moveTag(move);
+            history.record(move);
+            Long former = current.map(last -> last.version().number()).orElse(null);
+            return new TagChange(ArtifactVersion.of(version), former, !isUnchanged, move.counter());
+        }
+
+        /** Another strategy for the same version needs a new move, unless that version is released to everybody already. */
+        private boolean isAsWanted(SignedTag move, SignedVersion version) throws IOException {
+            if (move.version().number() != version.number() || isOutdated(move)) return false;
+            Strategy strategy = wanted.strategy();
+            return strategy == null || strategy.isThatOf(move.attributes()) || phases.of(move) == Phase.RELEASED;
+        }
+
+        /** The version that a push reuses: the tag's own, else the newest, else another tagged one. */
+        private Optional<SignedVersion> reusable(Draft draft) throws IOException {
+            List<SignedVersion> candidates = new ArrayList<>();
+            current.ifPresent(move -> candidates.add(move.version()));
+            candidates.addAll(orNone(() ->
+                    tracker.versions(artifact.owner(), artifact.name(), null, 1).items()));
+            tags.forEach(move -> candidates.add(move.version()));
+            for (SignedVersion version : candidates) {
+                if (draft.matches(version) && isValid(version)) return Optional.of(version);
+            }
+            return Optional.empty();
+        }
+
+        private boolean isValid(SignedVersion version) throws IOException {
+            try {
+                verifier.verify(artifact.reference(new Reference.Version(version.number())), version);
+                return true;
+            } catch (AgentException refused) {
+                return false;
+            }
+        }
+
+        private Optional<SignedTag> lastValidMove() throws IOException {
+            Optional<SignedTag> last = tags.stream()
+                    .filter(move -> move.name().equals(wanted.tag().name()))
+                    .findFirst();
+            try {
+                if (last.isPresent()) verifier.verify(artifact.reference(wanted.tag()), last.get());
+                return last;
+            } catch (AgentException refused) {
+                return Optional.empty();
+            }
+        }
+
+        /** Other machines may refuse such a move, so it is signed again even if its version is the wanted one. */
+        private boolean isOutdated(SignedTag move) {
+            return known().filter(known -> known.supersedes(move.counter())).isPresent();
+        }
+
+        private Optional<VersionHistory.Entry> known() {
+            return history.find(artifact.owner(), artifact.ownerKey(), artifact.name(), wanted.tag());
+        }
+
+        private Map<String, String> attributesOfMoveTo(SignedVersion version) throws IOException {
+            Strategy strategy = Objects.requireNonNullElse(wanted.strategy(), Strategy.NONE);
+            Map<String, String> attributes =
+                    new HashMap<>(wanted.isRollback() ? strategy.attributesOfRollback() : strategy.attributes());
+            if (wanted.isRollback() && !attributes.isEmpty()) attributes.put(SignedTag.ROLLBACK, "true");
+            // Agents of earlier releases roll back to `previous`, so a rollback signs it only where a halt needs it.
+            if (wanted.isRollback() && !strategy.hasGate()) return attributes;
+            if (current.isEmpty() || isOutdated(current.get())) return attributes;
+            goodVersions
+                    .previousAfter(current.get())
+                    .filter(previous -> previous.number() != version.number())
+                    .ifPresent(previous -> attributes.put(SignedTag.PREVIOUS, Long.toString(previous.number())));
+            return attributes;
+        }
+
+        private SignedTag signMove(SignedVersion version) throws IOException {
+            Map<String, String> attributes = attributesOfMoveTo(version);
+            long known = known().map(VersionHistory.Entry::counter).orElse(0L);
+            long minimum = Math.max(
+                    Math.max(sequence.lastCounter(), known) + 1, clock.now().toEpochMilli());
+            long counter = history.reserveCounter(artifact.owner(), artifact.name(), minimum);
+            return signatures.sign(
+                    new SignedTag(wanted.tag().name(), counter, artifact.attributed(attributes), "", version),
+                    artifact.key());
+        }
+
+        private SignedVersion signVersion(Draft draft) {
+            // The local history counts too: a tracker restored from a backup has forgotten the newest numbers.
+            long known = history.highestNumber(artifact.owner(), artifact.ownerKey(), artifact.name());
+            Instant now = clock.now().truncatedTo(ChronoUnit.MILLIS);
+            SignedVersion version = new SignedVersion(
+                    artifact.owner(),
+                    artifact.ownerKey(),
+                    artifact.name(),
+                    Math.max(sequence.lastNumber(), known) + 1,
+                    draft.tree(),
+                    draft.body(),
+                    draft.size(),
+                    draft.files(),
+                    now,
+                    draft.message(),
+                    artifact.attributed(draft.attributes()),
+                    "",
+                    0);
+            return signatures.sign(version, artifact.key());
+        }
+    }
+
+    private static <T> T retryingConflicts(Request<T> request) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return request.send();
+            } catch (TrackerProblemException e) {
+                if (!e.is(ProblemCode.VERSION_CONFLICT) || attempt == MAX_ATTEMPTS) throw e;
+            }
+        }
+    }
+
+    /** Returns an empty list for an artifact that does not exist yet. */
+    private static <T> List<T> orNone(Request<List<T>> request) throws IOException {
+        try {
+            return request.send();
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.ARTIFACT_NOT_FOUND)) return List.of();
+            throw e;
+        }
+    }
+
+    @FunctionalInterface
+    private interface Request<T> {
+        T send() throws IOException;
+    }
+}

@@ -1,0 +1,161 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.tracker.MirrorRecord;
+import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.agent.tracker.Signer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Creates and checks the signatures of versions, tag moves and lists of writers in one cluster. docs/internals/artifacts.md specifies the payloads. */
+final class Signatures {
+    private final String trackerId;
+
+    Signatures(String trackerId) {
+        this.trackerId = trackerId;
+    }
+
+    SignedVersion sign(SignedVersion version, Signer signer) {
+        return version.withSignature(encode(signer.sign(payload(version))));
+    }
+
+    SignedTag sign(SignedTag tag, Signer signer) {
+        return tag.withSignature(encode(signer.sign(payload(tag))));
+    }
+
+    SignedWriters sign(SignedWriters list, Signer signer) {
+        return list.withSignature(encode(signer.sign(payload(list))));
+    }
+
+    MirrorRecord sign(PeerName mirror, MirrorRecord record, Signer signer) {
+        return record.withSignature(signer.key(), encode(signer.sign(payload(mirror, record))));
+    }
+
+    /** The proof that the member with this key holds the writer key. */
+    String prove(WriterKey writer, PeerKey member) {
+        return encode(writer.sign(new Payload("fileswarm-writer-key/1")
+                .field("cluster", trackerId)
+                .field("member-key", member)
+                .finish(Map.of())));
+    }
+
+    boolean isValid(SignedVersion version, PeerKey key) {
+        return verifies(key, payload(version), version.signature());
+    }
+
+    /** Checks the move alone: its version may have another signer. */
+    boolean isValid(SignedTag tag, PeerKey key) {
+        return verifies(key, payload(tag), tag.signature());
+    }
+
+    boolean isValid(SignedWriters list, PeerKey key) {
+        return verifies(key, payload(list), list.signature());
+    }
+
+    /** Checks a record against the key that it names. */
+    boolean isValid(PeerName mirror, MirrorRecord record) {
+        try {
+            return verifies(PeerKey.parse(record.key()), payload(mirror, record), record.signature());
+        } catch (IllegalArgumentException notAKey) {
+            return false;
+        }
+    }
+
+    byte[] payload(PeerName mirror, MirrorRecord record) {
+        return new Payload("fileswarm-mirror/1")
+                .field("cluster", trackerId)
+                .field("mirror", mirror.lowerCase())
+                .field("kind", record.kind())
+                .field("repository", record.repository())
+                .field("name", record.name())
+                .field("value", record.value())
+                .field("path", record.path())
+                .field("discarded-at", record.discardedAt())
+                .field("time", record.time())
+                .finish(Map.of());
+    }
+
+    byte[] payload(SignedVersion version) {
+        return start("fileswarm-version/1", version.owner(), version.name())
+                .field("number", version.number())
+                .field("tree", version.tree())
+                .field("body", version.body())
+                .field("size", version.size())
+                .field("files", version.files())
+                .field("time", version.time().toEpochMilli())
+                .field("message", version.message())
+                .finish(version.attributes());
+    }
+
+    byte[] payload(SignedTag tag) {
+        return start("fileswarm-tag/1", tag.version().owner(), tag.version().name())
+                .field("tag", tag.name())
+                .field("number", tag.version().number())
+                .field("tree", tag.version().tree())
+                .field("counter", tag.counter())
+                .finish(tag.attributes());
+    }
+
+    byte[] payload(SignedWriters list) {
+        Payload payload =
+                start("fileswarm-writers/1", list.owner(), list.name()).field("counter", list.counter());
+        for (SignedWriters.Writer writer : list.writers()) {
+            payload.field("writer", writer.name().lowerCase()).field("key", writer.key());
+            if (writer.lastNumber() != null) payload.field("last-number", writer.lastNumber());
+            if (writer.lastCounter() != null) payload.field("last-counter", writer.lastCounter());
+        }
+        return payload.finish(Map.of());
+    }
+
+    private Payload start(String domain, PeerName owner, ArtifactName name) {
+        return new Payload(domain)
+                .field("cluster", trackerId)
+                .field("owner", owner.lowerCase())
+                .field("name", name);
+    }
+
+    private static String encode(byte[] signature) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
+    }
+
+    private static boolean verifies(PeerKey key, byte[] payload, String signature) {
+        try {
+            return key.verifies(payload, Base64.getUrlDecoder().decode(signature));
+        } catch (IllegalArgumentException notBase64) {
+            return false;
+        }
+    }
+
+    /** A domain line followed by length-prefixed fields, so that no value can be read as another field. */
+    private static final class Payload {
+        private final StringBuilder text;
+
+        Payload(String domain) {
+            text = new StringBuilder(domain).append('\n');
+        }
+
+        Payload field(String name, Object value) {
+            String string = value.toString();
+            int length = string.getBytes(StandardCharsets.UTF_8).length;
+            text.append(name)
+                    .append(' ')
+                    .append(length)
+                    .append(' ')
+                    .append(string)
+                    .append('\n');
+            return this;
+        }
+
+        byte[] finish(Map<String, String> attributes) {
+            new TreeMap<>(attributes)
+                    .forEach((key, value) -> field("attribute", key).field("value", value));
+            return text.toString().getBytes(StandardCharsets.UTF_8);
+        }
+    }
+}

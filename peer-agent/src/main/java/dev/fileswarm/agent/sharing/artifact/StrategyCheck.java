@@ -1,0 +1,32 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerFeature;
+
+/** Refuses a strategy that the cluster would ignore, or could not begin. Thread-safe. */
+final class StrategyCheck {
+    private final TrackerClient tracker;
+
+    StrategyCheck(TrackerClient tracker) {
+        this.tracker = tracker;
+    }
+
+    void require(Strategy strategy, WriteAccess artifact, Reference.Tag tag) throws AgentException, TrackerException {
+        String group = strategy.canaryGroup().orElse(null);
+        if (group == null && strategy.batch() == null && !strategy.pause()) return;
+        TrackerProblems.requireFeature(tracker, TrackerFeature.ROLLOUT_BATCHES, "--batch, --pause and --canary @GROUP");
+        if (group != null && !tracker.rollouts().hasSubscriberIn(group, artifact.owner(), artifact.name(), tag)) {
+            throw new AgentException(
+                    AgentException.Kind.NOT_FOUND,
+                    "no-canaries",
+                    "no machine in @" + group + " subscribes to " + artifact.reference(tag),
+                    "check the group's name and, for a private artifact, its readers; or have the operator add a subscriber: fileswarm admin group add "
+                            + group + " NAME");
+        }
+    }
+}

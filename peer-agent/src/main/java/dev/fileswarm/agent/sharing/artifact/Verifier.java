@@ -1,0 +1,128 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ArtifactWriter;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.SignedWriters;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that versions and moves of one artifact are signed by its owner, or by a writer on the owner's list.
+ *
+ * <p>Reads the list at most once, and only for a writer's record. Use a new verifier for each operation, so that a removal
+ * takes effect. Not thread-safe.
+ */
+final class Verifier {
+    private static final String ASK_OPERATOR = "the tracker's data is damaged or was tampered with; tell its operator";
+
+    private final Signatures signatures;
+    private final OwnerKeys keys;
+    private final VersionHistory history;
+    private final WriterLists lists;
+    private WriterLists.@Nullable Verified writers;
+
+    Verifier(Signatures signatures, OwnerKeys keys, VersionHistory history, WriterLists lists) {
+        this.signatures = signatures;
+        this.keys = keys;
+        this.history = history;
+        this.lists = lists;
+    }
+
+    /** Checks a version. The owner's key is pinned only after the signature check, so that a damaged answer pins nothing. */
+    void verify(Reference asked, SignedVersion version) throws AgentException, IOException {
+        requireArtifact(asked, version);
+        requireSigned(
+                asked,
+                version,
+                version.attributes(),
+                key -> signatures.isValid(version, key),
+                writer -> writer.maySignVersion(version.number()));
+        keys.requirePinned(version.owner(), version.ownerKey());
+        requireUnchanged(version);
+    }
+
+    /** Checks a move and its version, which may have different signers. */
+    void verify(Reference asked, SignedTag move) throws AgentException, IOException {
+        requireArtifact(asked, move.version());
+        requireSigned(
+                asked,
+                move.version(),
+                move.attributes(),
+                key -> signatures.isValid(move, key),
+                writer -> writer.maySignMove(move.counter()));
+        verify(asked, move.version());
+    }
+
+    private static void requireArtifact(Reference asked, SignedVersion version) throws AgentException {
+        if (!version.owner().equals(asked.owner()) || !version.name().equals(asked.name()))
+            throw wrongAnswer(asked.toString());
+    }
+
+    private void requireSigned(
+            Reference asked,
+            SignedVersion version,
+            Map<String, String> attributes,
+            Predicate<PeerKey> hasSigned,
+            Predicate<ArtifactWriter> maySign)
+            throws AgentException, IOException {
+        String name = attributes.get(SignedWriters.ATTRIBUTE);
+        if (name == null) {
+            if (!hasSigned.test(version.ownerKey())) throw badSignature(asked.toString());
+            return;
+        }
+        if (writers == null) writers = lists.current(version.owner(), version.name());
+        List<ArtifactWriter> entries = writers.named(name);
+        if (entries.isEmpty()) throw notAWriter(asked, name, "is not on the owner's list of writers");
+        List<ArtifactWriter> signers = entries.stream()
+                .filter(writer -> hasSigned.test(PeerKey.parse(writer.key())))
+                .toList();
+        if (signers.isEmpty()) throw badSignature(asked.toString());
+        if (signers.stream().noneMatch(maySign)) throw notAWriter(asked, name, "had been removed as a writer");
+    }
+
+    private void requireUnchanged(SignedVersion version) throws AgentException {
+        Optional<ArtifactVersion> known = history.find(
+                        version.owner(), version.ownerKey(), version.name(), new Reference.Version(version.number()))
+                .map(VersionHistory.Entry::version);
+        if (known.isEmpty() || known.get().tree().equals(version.tree())) return;
+        throw new AgentException(
+                AgentException.Kind.INTEGRITY,
+                "version-changed",
+                known.get().reference() + " was " + known.get().tree() + ", but the tracker now says " + version.tree(),
+                "the number was used twice; ask " + version.owner() + " to push a new version");
+    }
+
+    private static AgentException notAWriter(Reference asked, String writer, String reason) {
+        return new AgentException(
+                ErrorCode.NOT_A_WRITER,
+                asked + " is signed by " + Printable.excerpt(writer) + ", who " + reason,
+                "ask " + asked.owner() + " to push or tag again, or to add the writer");
+    }
+
+    static AgentException badSignature(String subject) {
+        return new AgentException(
+                AgentException.Kind.INTEGRITY,
+                "bad-signature",
+                "the signature of " + subject + " is invalid",
+                ASK_OPERATOR);
+    }
+
+    static AgentException wrongAnswer(String subject) {
+        return new AgentException(
+                AgentException.Kind.INTEGRITY,
+                "wrong-version",
+                "the tracker answered a request for " + subject + " with a different artifact, version or tag",
+                ASK_OPERATOR);
+    }
+}

@@ -1,0 +1,204 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The versions and tag moves that this agent has verified or signed, kept in the catalogue. Thread-safe.
+ *
+ * <p>Entries are stored under {@code artifact/NAME/OWNER/KEY/SELECTOR}. The owner's key is part of the path, so that
+ * pinning a new key starts a new history.
+ */
+final class VersionHistory {
+    private static final String PREFIX = "artifact/";
+    private static final String SIGNED_COUNTER_PREFIX = "artifact-counter/";
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
+
+    private final Catalogue catalogue;
+
+    /** Entries that a full disk has refused. They count until the agent stops, and go into the next write. */
+    @GuardedBy("this")
+    private final Map<String, String> unsaved = new HashMap<>();
+
+    /**
+     * What a version number or a tag last resolved to. An entry outlives a removal, so that replays are still detected.
+     *
+     * @param counter the tag's counter; 0 in the entry of a version number
+     * @param removed whether the version or tag has since been seen to be gone
+     * @param hidden whether the whole artifact was missing, as it is for a machine that is not among its readers
+     * @param halted whether the move's rollout was halted when it was last resolved
+     * @param previous the version to use while it is halted; null for none
+     */
+    record Entry(
+            ArtifactVersion version,
+            long counter,
+            boolean removed,
+            boolean hidden,
+            boolean halted,
+            @Nullable Long previous) {
+        /** Whether a tag move with this counter is outdated by what this entry records. */
+        boolean supersedes(long otherCounter) {
+            return otherCounter < counter || (removed && otherCounter == counter);
+        }
+
+        private String toJson(boolean isRemoved, boolean isHidden) {
+            return JSON.writeValueAsString(new Entry(version, counter, isRemoved, isHidden, halted, previous));
+        }
+    }
+
+    VersionHistory(Catalogue catalogue) {
+        this.catalogue = catalogue;
+    }
+
+    Optional<Entry> find(PeerName owner, PeerKey key, ArtifactName name, Reference.Selector selector) {
+        return read(path(owner, key, name, selector));
+    }
+
+    /** The owners under whom an artifact of this name has been verified. */
+    List<PeerName> ownersOf(ArtifactName name) {
+        String prefix = PREFIX + name + "/";
+        return catalogue.values(prefix).keySet().stream()
+                .map(path -> new PeerName(path.substring(prefix.length(), path.indexOf('/', prefix.length()))))
+                .distinct()
+                .toList();
+    }
+
+    /** The version numbers and tags of an artifact that have an entry. */
+    List<Reference.Selector> selectors(PeerName owner, PeerKey key, ArtifactName name) {
+        String prefix = prefix(owner, key, name);
+        return catalogue.values(prefix).keySet().stream()
+                .map(path -> Reference.parseSelector(path.substring(prefix.length())))
+                .toList();
+    }
+
+    synchronized void record(SignedVersion version) {
+        String path = path(version, new Reference.Version(version.number()));
+        if (read(path).filter(known -> !known.removed()).isEmpty()) write(path, entry(version, 0));
+    }
+
+    /** Records a tag move and its version, unless a later move is on record. */
+    synchronized void record(SignedTag tag) {
+        record(tag.version());
+        String path = path(tag.version(), new Reference.Tag(tag.name()));
+        if (read(path)
+                .filter(known ->
+                        known.counter() > tag.counter() || (known.counter() == tag.counter() && !known.hidden()))
+                .isEmpty()) {
+            write(path, entry(tag.version(), tag.counter()));
+        }
+    }
+
+    /** Records whether the rollout of a move is halted, unless a later move is on record. */
+    synchronized void recordHalt(SignedTag move, boolean halted) {
+        String path = path(move.version(), new Reference.Tag(move.name()));
+        Long previous = move.previous().map(Reference.Version::number).orElse(null);
+        read(path)
+                .filter(known -> known.counter() == move.counter() && known.halted() != halted)
+                .map(known ->
+                        new Entry(known.version(), known.counter(), known.removed(), known.hidden(), halted, previous))
+                .ifPresent(changed -> write(path, JSON.writeValueAsString(changed)));
+    }
+
+    /** Records that a version or tag is gone, unless a move after {@code lastSeen} has been recorded meanwhile. */
+    synchronized void recordRemoval(
+            PeerName owner,
+            PeerKey key,
+            ArtifactName name,
+            Reference.Selector selector,
+            Entry lastSeen,
+            boolean mayBeHidden) {
+        String path = path(owner, key, name, selector);
+        if (!lastSeen.removed() && read(path).equals(Optional.of(lastSeen)))
+            write(path, lastSeen.toJson(/* isRemoved= */ true, mayBeHidden));
+    }
+
+    /** Records that an artifact is gone with all its versions and tags. */
+    synchronized void recordRemoval(PeerName owner, PeerKey key, ArtifactName name) {
+        saveUnsaved();
+        Map<String, String> entries = new HashMap<>(catalogue.values(prefix(owner, key, name)));
+        entries.replaceAll((_, json) -> parse(json).toJson(/* isRemoved= */ true, /* isHidden= */ false));
+        catalogue.change(entries, List.of());
+    }
+
+    /** The highest version number on record, removed versions included; 0 for none. */
+    long highestNumber(PeerName owner, PeerKey key, ArtifactName name) {
+        return catalogue.values(prefix(owner, key, name)).values().stream()
+                .mapToLong(json -> parse(json).version().number())
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Returns a counter of at least {@code minimum} that is above every counter reserved for this artifact before. The
+     * counter is durable before it is signed, because a tracker can keep a signature even if it reports a failure.
+     */
+    synchronized long reserveCounter(PeerName owner, ArtifactName name, long minimum) {
+        String path = SIGNED_COUNTER_PREFIX + name + "/" + owner.lowerCase();
+        long counter =
+                Math.max(minimum, catalogue.value(path).map(Long::parseLong).orElse(0L) + 1);
+        catalogue.value(path, Long.toString(counter));
+        return counter;
+    }
+
+    private synchronized Optional<Entry> read(String path) {
+        return Optional.ofNullable(unsaved.get(path))
+                .or(() -> catalogue.value(path))
+                .map(VersionHistory::parse);
+    }
+
+    /** A full disk must not make a subscriber refuse the rollback of the version that has filled it. */
+    @GuardedBy("this")
+    private void write(String path, String json) {
+        unsaved.put(path, json);
+        try {
+            saveUnsaved();
+        } catch (UncheckedIOException e) {
+            if (!(e.getCause() instanceof StoreException disk) || disk.kind() != StoreException.Kind.DISK_FULL) throw e;
+        }
+    }
+
+    @GuardedBy("this")
+    private void saveUnsaved() {
+        catalogue.change(Map.copyOf(unsaved), List.of());
+        unsaved.clear();
+    }
+
+    private static Entry parse(String json) {
+        return JSON.readValue(json, Entry.class);
+    }
+
+    private static String entry(SignedVersion version, long counter) {
+        return JSON.writeValueAsString(
+                new Entry(ArtifactVersion.of(version).withoutCopyCount(), counter, false, false, false, null));
+    }
+
+    private static String path(SignedVersion version, Reference.Selector selector) {
+        return path(version.owner(), version.ownerKey(), version.name(), selector);
+    }
+
+    private static String path(PeerName owner, PeerKey key, ArtifactName name, Reference.Selector selector) {
+        return prefix(owner, key, name) + selector;
+    }
+
+    private static String prefix(PeerName owner, PeerKey key, ArtifactName name) {
+        return PREFIX + name + "/" + owner.lowerCase() + "/" + key + "/";
+    }
+}

@@ -1,0 +1,83 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactWriter;
+import dev.fileswarm.agent.tracker.ArtifactClient;
+import dev.fileswarm.agent.tracker.SignedWriters;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads and verifies lists of writers. The newest verified list of each artifact is kept in the catalogue and used in place
+ * of any older one, so that a tracker cannot restore a removed writer. Thread-safe.
+ */
+final class WriterLists {
+    private static final String PREFIX = "artifact-writers/";
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final ArtifactClient tracker;
+    private final Signatures signatures;
+    private final OwnerKeys keys;
+    private final Catalogue catalogue;
+
+    /** A list that its owner has signed. The counter is 0 if the owner has signed none. */
+    record Verified(long counter, List<ArtifactWriter> writers) {
+        static final Verified NONE = new Verified(0, List.of());
+
+        /** A name has several entries if it was listed with several keys. */
+        List<ArtifactWriter> named(String name) {
+            return writers.stream()
+                    .filter(writer -> writer.name().equalsIgnoreCase(name))
+                    .toList();
+        }
+    }
+
+    WriterLists(ArtifactClient tracker, Signatures signatures, OwnerKeys keys, Catalogue catalogue) {
+        this.tracker = tracker;
+        this.signatures = signatures;
+        this.keys = keys;
+        this.catalogue = catalogue;
+    }
+
+    /** Asks the tracker, and returns the newer of its list and the one on record. */
+    Verified current(PeerName owner, ArtifactName name) throws AgentException, IOException {
+        Optional<SignedWriters> answer = tracker.writers(owner, name);
+        if (answer.isPresent()) {
+            SignedWriters list = answer.get();
+            String subject = "the list of writers of " + owner + "/" + name;
+            if (!list.owner().equals(owner) || !list.name().equals(name)) throw Verifier.wrongAnswer(subject);
+            if (!signatures.isValid(list, list.ownerKey())) throw Verifier.badSignature(subject);
+            keys.requirePinned(owner, list.ownerKey());
+            record(list);
+        }
+        return keys.pinned(owner).map(key -> read(path(owner, key, name))).orElse(Verified.NONE);
+    }
+
+    /** Records a list that has been verified or signed here, unless a later one is on record. */
+    synchronized void record(SignedWriters list) {
+        String path = path(list.owner(), list.ownerKey(), list.name());
+        if (read(path).counter() >= list.counter()) return;
+        List<ArtifactWriter> writers = list.writers().stream()
+                .map(writer -> new ArtifactWriter(
+                        writer.name().value(), writer.key().toString(), writer.lastNumber(), writer.lastCounter()))
+                .toList();
+        catalogue.value(path, JSON.writeValueAsString(new Verified(list.counter(), writers)));
+    }
+
+    private Verified read(String path) {
+        return catalogue
+                .value(path)
+                .map(json -> JSON.readValue(json, Verified.class))
+                .orElse(Verified.NONE);
+    }
+
+    private static String path(PeerName owner, PeerKey key, ArtifactName name) {
+        return PREFIX + name + "/" + owner.lowerCase() + "/" + key;
+    }
+}

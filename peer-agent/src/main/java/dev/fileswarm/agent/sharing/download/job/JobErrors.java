@@ -1,0 +1,75 @@
+package dev.fileswarm.agent.sharing.download.job;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The errors that users get when they manage downloads. */
+@NullMarked
+final class JobErrors {
+    private JobErrors() {}
+
+    static AgentException agentEnding() {
+        return new AgentException(ErrorCode.AGENT_ENDING, "the agent is shutting down", "try again");
+    }
+
+    static AgentException notFound(String name) {
+        return new AgentException(
+                ErrorCode.DOWNLOAD_NOT_FOUND, "no such download: \"" + name + "\"", "list them: fileswarm downloads");
+    }
+
+    static AgentException targetInUse(FetchRequest request) {
+        return new AgentException(
+                ErrorCode.DOWNLOAD_RUNNING,
+                request.fileName() + " is already being downloaded into " + request.folder(),
+                "choose another name (-o NAME), or see its progress: fileswarm downloads");
+    }
+
+    static AgentException stillRunning(FetchRequest request) {
+        return new AgentException(
+                ErrorCode.DOWNLOAD_RUNNING, request.fileName() + " has not stopped yet", "try again in a moment");
+    }
+
+    static AgentException alreadyFinished(FetchRequest request) {
+        return new AgentException(
+                ErrorCode.DOWNLOAD_FINISHED, request.fileName() + " is already downloaded: " + request.target(), "");
+    }
+
+    static AgentException alreadyPartial(FetchRequest request) {
+        return new AgentException(
+                ErrorCode.DOWNLOAD_FINISHED,
+                "the requested chunks of " + request.fileName() + " are already downloaded",
+                "download the rest: fileswarm resume FILE");
+    }
+
+    static AgentException cancelled(FetchRequest request) {
+        return new AgentException(
+                ErrorCode.CANCELLED,
+                "the download of " + request.fileName() + " was cancelled",
+                "run the same command again to restart it");
+    }
+
+    /** The idle timeout of a caller that joined the job of another caller has expired. */
+    static AgentException joinTimedOut(FetchRequest request, DownloadProgress progress) {
+        return new AgentException(
+                ErrorCode.NO_SOURCE,
+                "gave up waiting for the running download, which receives no data (" + progress.waiting() + ")",
+                "see what it is waiting for: fileswarm why "
+                        + request.contentId().shortForm());
+    }
+
+    /** Combines the failures of a {@code resume} of several jobs; the first one decides the code. */
+    static AgentException notAllResumed(List<AgentException> failures, boolean othersResumed) {
+        AgentException first = failures.getFirst();
+        String messages = failures.stream().map(AgentException::getMessage).collect(Collectors.joining("; "));
+        return new AgentException(
+                first.kind(),
+                first.code(),
+                messages + (othersResumed ? " (the others were resumed)" : ""),
+                first.advice());
+    }
+}

@@ -1,0 +1,332 @@
+package dev.fileswarm.agent.sharing.download.job;
+
+import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.peer.transfer.DownLine;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.DownloadsService;
+import dev.fileswarm.agent.service.FetchHandle;
+import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.WhyReport;
+import dev.fileswarm.agent.sharing.download.targets.FetchReporter;
+import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
+import dev.fileswarm.agent.sharing.download.targets.JobTargets;
+import dev.fileswarm.agent.sharing.download.targets.Patience;
+import dev.fileswarm.agent.swarm.diagnosis.Line;
+import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;
+import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts, lists, pauses, resumes and cancels the downloads of an agent. Thread-safe. */
+@NullMarked
+public final class JobManager implements DownloadsService, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(JobManager.class);
+
+    /** How often a caller that joined a running job is told its progress. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(200);
+
+    /** How long {@link #begin} waits to learn whether a job is refused. */
+    private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Shorter, since the caller waits all of it if no peer has the index. */
+    private static final Duration TREE_ADMISSION_TIMEOUT = Duration.ofSeconds(4);
+
+    private static final Duration WORKER_EXIT_TIMEOUT = Duration.ofSeconds(10);
+
+    private final JobTable table;
+    private final JobTargets targets;
+    private final FormerFiles formerFiles;
+    private final JobRecovery recovery;
+    private final DownLine line;
+    private final Supplier<List<Share>> seededFiles;
+    private final Consumer<String> notices;
+    private volatile boolean keepsSeeding;
+
+    /**
+     * Loads the jobs of earlier runs, but starts none.
+     *
+     * @param notices receives a line for the user when a background job fails
+     */
+    public JobManager(
+            Catalogue catalogue,
+            JobTargets targets,
+            FormerFiles formerFiles,
+            DownLine line,
+            Supplier<List<Share>> seededFiles,
+            Consumer<String> notices) {
+        this.table = new JobTable(new JobStore(catalogue));
+        this.targets = targets;
+        this.formerFiles = formerFiles;
+        this.recovery = new JobRecovery(table, targets::servePartialData);
+        this.line = line;
+        this.seededFiles = seededFiles;
+        this.notices = notices;
+        table.restore();
+    }
+
+    /** Returns the requests of all listed downloads. */
+    public List<FetchRequest> requests() {
+        return table.all().stream().map(Job::request).toList();
+    }
+
+    public int countRunning() {
+        return (int) table.all().stream()
+                .filter(job -> job.state() == JobState.RUNNING)
+                .count();
+    }
+
+    /** Whether a background job, or a request to seed, needs the agent to stay. */
+    public boolean hasBackgroundWork() {
+        return keepsSeeding || table.all().stream().anyMatch(Job::keepsAgentAlive);
+    }
+
+    /** Makes running jobs outlive this agent, and restarts the jobs that were running when the last agent exited. */
+    public void becomeLongLived() {
+        table.becomeLongLived();
+        for (Job job : table.all()) {
+            if (job.state() == JobState.QUEUED) restart(job);
+        }
+    }
+
+    /** Serves the partial data of earlier runs. Blocks while that data is verified. */
+    public void servePartialData() {
+        recovery.servePartialData();
+    }
+
+    /** Restarts the jobs whose disk is back. */
+    public void retryAfterDiskFailures() {
+        recovery.retryAfterDiskFailures(this::restart);
+    }
+
+    private void restart(Job job) {
+        try {
+            startInBackground(job.request(), Admission.unobserved());
+        } catch (AgentException e) {
+            log.warn("cannot restart the download of {}: {}", job.request().fileName(), e.getMessage());
+        }
+    }
+
+    /**
+     * Starts a download that lasts as long as its handle. It joins a job that does the same, and queues behind any other download
+     * of its content.
+     */
+    public FetchHandle<FetchReport> start(FetchRequest request, AgentListener listener) {
+        return FetchHandle.start(request.fileName(), listener, events -> fetch(request, events));
+    }
+
+    private FetchReport fetch(FetchRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        targets.validate(request);
+        while (true) {
+            JobTable.Claim claim = table.joinOrAdd(request);
+            if (claim.isNew()) return worker(claim.job(), () -> {}).run(listener);
+            Optional<FetchReport> report =
+                    join(claim.job(), new Patience(request.options().idleTimeoutSeconds()), listener);
+            if (report.isPresent() && claim.job().satisfies(request)) return report.get();
+        }
+    }
+
+    /** Waits for the job of another caller. Returns empty if that job ended unfinished, so that this caller takes over. */
+    private Optional<FetchReport> join(Job job, Patience idleTimeout, AgentListener listener)
+            throws AgentException, InterruptedException {
+        targets.unfinished().awaited(job.request());
+        listener.on(new AgentEvent.Note(job.request().fileName() + " is already being downloaded; waiting for it"));
+        while (!job.awaitWorkerExit(PROGRESS_INTERVAL)) {
+            RunningDownload engine = job.snapshot().engine();
+            String queued = job.snapshot().queuedReason();
+            if (engine == null) {
+                if (queued != null)
+                    listener.on(new AgentEvent.Progress(
+                            "queued", 0, job.request().contentId().sizeBytes(), 0, null, List.of(), queued));
+                continue;
+            }
+            DownloadProgress progress = engine.progress();
+            listener.on(FetchReporter.event(progress));
+            if (idleTimeout.isOver(progress, System.nanoTime())) throw JobErrors.joinTimedOut(job.request(), progress);
+        }
+        Job.Snapshot ended = job.snapshot();
+        if (ended.state().isCancelled()) throw JobErrors.cancelled(job.request());
+        return ended.state() == JobState.FINISHED ? Optional.ofNullable(ended.report()) : Optional.empty();
+    }
+
+    @Override
+    public DownloadStatus begin(FetchRequest request) throws AgentException {
+        Optional<Job> same = table.find(request.target())
+                .filter(job -> !job.isForeground() && job.satisfies(request))
+                .filter(job -> job.state() == JobState.RUNNING || job.state() == JobState.SUSPENDED);
+        if (same.isPresent()) return status(same.get());
+
+        Admission admission = new Admission();
+        Job job = startInBackground(request, admission);
+        Optional<AgentException> refusal =
+                admission.await(request instanceof FetchRequest.Tree ? TREE_ADMISSION_TIMEOUT : ADMISSION_TIMEOUT);
+        if (refusal.isEmpty()) return status(job);
+        if (!job.hasData()) table.withdraw(job);
+        throw refusal.get();
+    }
+
+    private Job startInBackground(FetchRequest request, Admission admission) throws AgentException {
+        targets.validate(request);
+        targets.of(request).requireAvailable();
+        Job job = table.add(request, Job.Origin.BACKGROUND);
+        // A file that makes progress has passed its checks. A tree is checked after its index has arrived.
+        AgentListener listener = request instanceof FetchRequest.Tree ? _ -> {} : _ -> admission.admit();
+        FetchHandle.start(request.fileName(), listener, events -> {
+            runInBackground(job, admission, events);
+            return job;
+        });
+        return job;
+    }
+
+    private void runInBackground(Job job, Admission admission, AgentListener listener) {
+        String name = job.request().fileName();
+        try {
+            worker(job, admission::admit).run(listener);
+        } catch (AgentException e) {
+            log.info("the download of {} stopped: {}", name, e.getMessage());
+            if (!admission.refuse(e)) notifyFailure(job, e);
+        } catch (IOException | RuntimeException e) {
+            log.error("the download of {} failed", name, e);
+            notifyFailure(job, e);
+        } catch (InterruptedException e) {
+            log.debug("the download of {} stops with the agent", name);
+        } finally {
+            admission.admit();
+        }
+    }
+
+    private void notifyFailure(Job job, Exception failure) {
+        JobState state = job.state();
+        if (state.isCancelled()) return;
+        notices.accept("the download of " + job.request().fileName() + " failed: " + failure.getMessage()
+                + (state == JobState.AWAITING_DISK ? "; it resumes when its disk is back" : ""));
+    }
+
+    private JobWorker worker(Job job, Runnable onEngineStart) {
+        return new JobWorker(job, targets, table, formerFiles, onEngineStart);
+    }
+
+    @Override
+    public List<DownloadStatus> list() {
+        return table.all().stream().sorted(JobReports.BY_NAME).map(this::status).toList();
+    }
+
+    @Override
+    public long countDropped() {
+        return table.countDropped();
+    }
+
+    @Override
+    public List<Share> seededFiles() {
+        return seededFiles.get();
+    }
+
+    @Override
+    public void keepSeeding() {
+        keepsSeeding = true;
+    }
+
+    @Override
+    public List<WhyReport> why(List<String> names) throws AgentException, InterruptedException {
+        Line total = new Line(line.limitBytesPerSecond(), line.bytesPerSecond(), line.isOverdrawn());
+        List<WhyReport> reports = new ArrayList<>();
+        for (Job job :
+                select(names, _ -> true).stream().sorted(JobReports.BY_NAME).toList()) {
+            reports.add(WhyReport.of(status(job), JobReports.findings(job.snapshot(), total)));
+        }
+        return reports;
+    }
+
+    @Override
+    public List<DownloadStatus> pause(List<String> names) throws AgentException {
+        List<Job> jobs = select(names, JobState::isPausable);
+        for (Job job : jobs) table.pause(job);
+        return jobs.stream().map(this::status).toList();
+    }
+
+    @Override
+    public List<DownloadStatus> resume(List<String> names) throws AgentException {
+        List<DownloadStatus> resumed = new ArrayList<>();
+        List<AgentException> failures = new ArrayList<>();
+        for (Job job : select(names, JobState::isResumable)) {
+            try {
+                resumed.add(status(table.resume(job) ? job : replace(job)));
+            } catch (AgentException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) throw JobErrors.notAllResumed(failures, !resumed.isEmpty());
+        return resumed;
+    }
+
+    /** Starts a job that fetches the rest of a job without a worker. */
+    private Job replace(Job job) throws AgentException {
+        FetchRequest request = job.request().pausedAfter(null);
+        if (job.state() == JobState.PARTIAL && request instanceof FetchRequest.Chunks)
+            request = new FetchRequest.File(request.content(), request.destination(), request.options());
+        return startInBackground(request, Admission.unobserved());
+    }
+
+    @Override
+    public List<DownloadStatus> cancel(List<String> names, boolean delete) throws AgentException {
+        List<DownloadStatus> before = new ArrayList<>();
+        try {
+            for (Job job : select(names, _ -> true)) {
+                before.add(status(job));
+                job.cancel();
+                if (!awaitWorkerExit(job, WORKER_EXIT_TIMEOUT)) throw JobErrors.stillRunning(job.request());
+                table.remove(job);
+                if (job.state() != JobState.FINISHED) targets.unfinished().giveUp(job.request(), delete);
+                if (delete) formerFiles.delete(job.request(), _ -> {});
+            }
+            if (names.isEmpty()) table.resetDropped();
+        } catch (StoreException e) {
+            throw DiskProblems.of(e);
+        }
+        return before;
+    }
+
+    /** Stops every worker. The stored states stay as they are, so that the next agent continues. */
+    @Override
+    public void close() {
+        long deadlineNanos = System.nanoTime() + WORKER_EXIT_TIMEOUT.toNanos();
+        for (Job job : table.close()) {
+            if (!awaitWorkerExit(job, Duration.ofNanos(deadlineNanos - System.nanoTime()))) {
+                log.warn("the download of {} does not stop", job.request().fileName());
+            }
+        }
+    }
+
+    private static boolean awaitWorkerExit(Job job, Duration timeout) {
+        try {
+            return job.awaitWorkerExit(timeout);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return !job.state().hasWorker();
+        }
+    }
+
+    private List<Job> select(List<String> names, Predicate<JobState> byDefault) throws AgentException {
+        return JobSelector.select(table.all(), names, byDefault);
+    }
+
+    private DownloadStatus status(Job job) {
+        return JobReports.status(job.snapshot(), () -> targets.unfinished().receivedBytes(job.request()));
+    }
+}

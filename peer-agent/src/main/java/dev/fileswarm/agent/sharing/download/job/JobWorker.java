@@ -1,0 +1,123 @@
+package dev.fileswarm.agent.sharing.download.job;
+
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
+import dev.fileswarm.agent.sharing.download.targets.JobControl;
+import dev.fileswarm.agent.sharing.download.targets.JobResult;
+import dev.fileswarm.agent.sharing.download.targets.JobTargets;
+import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
+import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
+import java.io.IOException;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one job on the calling thread, and passes what its target reports to the {@link JobTable}. */
+@NullMarked
+final class JobWorker implements JobControl {
+    private final Job job;
+    private final JobTargets targets;
+    private final JobTable table;
+    private final FormerFiles formerFiles;
+    private final Runnable onEngineStart;
+
+    JobWorker(Job job, JobTargets targets, JobTable table, FormerFiles formerFiles, Runnable onEngineStart) {
+        this.job = job;
+        this.targets = targets;
+        this.table = table;
+        this.formerFiles = formerFiles;
+        this.onEngineStart = onEngineStart;
+    }
+
+    /** Downloads the target. The job has no worker afterwards, however this method ends. */
+    FetchReport run(AgentListener listener) throws AgentException, IOException, InterruptedException {
+        JobOutcome outcome = new JobOutcome.Interrupted();
+        try {
+            JobResult result = download(listener);
+            outcome = new JobOutcome.Completed(result);
+            return result.report();
+        } catch (AgentException | IOException | RuntimeException | Error e) {
+            outcome = JobOutcome.Failed.of(e);
+            throw e;
+        } catch (InterruptedException e) {
+            if (job.state().isCancelled()) throw JobErrors.cancelled(job.request());
+            throw e;
+        } finally {
+            end(outcome);
+        }
+    }
+
+    private JobResult download(AgentListener listener) throws AgentException, IOException, InterruptedException {
+        try {
+            if (!job.isForeground()) recordDisplaced();
+            JobResult result = targets.of(job.request()).download(this, listener);
+            if (result.isFinished()) formerFiles.delete(job.request(), listener);
+            return result;
+        } catch (StoreException e) {
+            throw DiskProblems.of(e);
+        } catch (CancellationException e) {
+            throw (InterruptedException) new InterruptedException("cancelled").initCause(e);
+        }
+    }
+
+    private void end(JobOutcome outcome) {
+        try {
+            UnfinishedFiles unfinished = targets.unfinished();
+            if (outcome instanceof JobOutcome.Failed failed && failed.isDiskFailure())
+                unfinished.closeFailed(job.request());
+            if (!job.hasData() && unfinished.receivedBytes(job.request()) > 0) job.setHasData(true);
+        } finally {
+            try {
+                table.end(job, outcome);
+            } finally {
+                job.workerExited();
+            }
+        }
+    }
+
+    private void recordDisplaced() {
+        job.displaced()
+                .filter(displaced -> displaced.state() != JobState.PARTIAL) // those chunks are a result, not a leftover
+                .ifPresent(displaced -> formerFiles.add(displaced.request(), job.request()));
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return job.isForeground();
+    }
+
+    @Override
+    public void requireWanted() {
+        JobState state = job.state();
+        if (state == JobState.CANCELLING || state == JobState.STOPPING) throw new CancellationException("cancelled");
+    }
+
+    @Override
+    public void opened(long receivedBytes) {
+        if (receivedBytes == 0) table.setHasData(job, false);
+        if (job.isForeground()) {
+            recordDisplaced();
+            table.saveForeground(job);
+        }
+    }
+
+    @Override
+    public void queued(@Nullable String reason) {
+        job.setQueued(reason);
+    }
+
+    @Override
+    public void engineStarted(RunningDownload engine) {
+        job.attach(engine);
+        if (engine.content().equals(job.request().contentId())) onEngineStart.run(); // not for the index of a tree
+    }
+
+    @Override
+    public void dataArrived() {
+        if (!job.hasData()) table.setHasData(job, true);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.KeptFileDamagedException;
+import dev.fileswarm.agent.service.PeerShare;
+import dev.fileswarm.agent.service.Transports;
+import dev.fileswarm.agent.swarm.download.engine.DownloadEnd;
+import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
+import dev.fileswarm.agent.swarm.download.engine.FailureReason;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+
+/** What a download came to, as the agent tells it. */
+final class FetchReports {
+    private FetchReports() {}
+
+    /** @param foundBytes what the part file had from earlier runs */
+    static FetchReport of(PartFile part, DownloadSummary summary, long foundBytes) throws StoreException {
+        ChunkSet held = part.held();
+        Path file = summary.end() instanceof DownloadEnd.Finished finished ? finished.file() : part.partPath();
+        long nanos = Math.max(1, summary.duration().toNanos());
+        List<PeerShare> peers = summary.peers().stream()
+                .filter(peer -> peer.bytes() > 0)
+                .sorted(Comparator.comparing(peer -> peer.peer()))
+                .map(peer -> new PeerShare(peer.peer().value(), peer.bytes(), (long) (peer.bytes() * 1e9 / nanos)))
+                .toList();
+        return new FetchReport(
+                part.content().toString(),
+                file.toString(),
+                held.isComplete(),
+                held.size(),
+                held.chunkCount(),
+                part.content().sizeBytes(),
+                summary.receivedBytes(),
+                summary.duplicateBytes(),
+                nanos / 1e9,
+                lastByte(part, held),
+                peers,
+                Transports.of(summary.carried()),
+                Math.max(0, part.receivedBytes() - foundBytes - summary.receivedBytes()),
+                summary.wireBytes(),
+                null);
+    }
+
+    /** @param isKept whether anything came that a later run goes on with */
+    static AgentException failure(DownloadEnd.Failed failed, boolean isKept) {
+        ErrorCode code = switch (failed.reason()) {
+            case DISK_FULL -> ErrorCode.DISK_FULL;
+            case DISK_FAILED, KEPT_FILE_DAMAGED -> ErrorCode.DISK_FAILED;
+            case EXISTS -> ErrorCode.FILE_EXISTS;
+            case NOT_PERMITTED -> ErrorCode.NOT_PERMITTED;
+            case INTEGRITY -> ErrorCode.INTEGRITY;
+            case SOURCE_REFUSED -> ErrorCode.SOURCE_REFUSED;
+            case NO_SOURCE -> ErrorCode.NO_SOURCE;
+            case OUTPUT_CLOSED -> ErrorCode.OUTPUT_CLOSED;
+            case INTERNAL -> ErrorCode.INTERNAL;
+        };
+        String advice = switch (failed.reason()) {
+            case NO_SOURCE -> "see who has it: fileswarm search-file NAME";
+            case DISK_FULL -> failed.advice() + (isKept ? "; the partial data is kept" : "");
+            default -> failed.advice();
+        };
+        return failed.reason() == FailureReason.KEPT_FILE_DAMAGED
+                ? new KeptFileDamagedException(failed.message(), advice)
+                : new AgentException(code, failed.message(), advice);
+    }
+
+    private static Integer lastByte(PartFile part, ChunkSet held) throws StoreException {
+        ChunkLayout layout = part.content().layout();
+        int chunks = layout.chunkCount();
+        if (chunks == 0 || !held.contains(chunks - 1)) return null;
+        ChunkIndex last = new ChunkIndex(chunks - 1);
+        BlockRun block = new BlockRun(last, layout.blockCount(last) - 1, 1);
+        ByteBuffer bytes = ByteBuffer.allocate((int) layout.lengthOf(block));
+        part.read(block, bytes);
+        return bytes.get(bytes.capacity() - 1) & 0xff;
+    }
+}

@@ -1,0 +1,37 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
+import org.jspecify.annotations.NullMarked;
+
+/** Chooses the {@link JobTarget} for a request. Thread-safe. */
+@NullMarked
+public record JobTargets(
+        UnfinishedFiles unfinished, Transfers transfers, TreeIndexes indexes, TreeSeeder seeder, HeldTrees heldTrees) {
+
+    /** Fails if the request is malformed. */
+    public void validate(FetchRequest request) throws AgentException {
+        if (request instanceof FetchRequest.Tree tree) TreeDownload.of(tree);
+        else Plans.content(request.content());
+    }
+
+    /** Returns the target of a valid request, without touching the disk. */
+    public JobTarget of(FetchRequest request) {
+        return request instanceof FetchRequest.Tree tree ? new TreeTarget(tree, this) : new FileTarget(request, this);
+    }
+
+    /**
+     * Opens and serves the partial data of an earlier run, unless it is open.
+     *
+     * @param verification hears the progress if the data has to be verified, and may cancel that
+     */
+    public void servePartialData(FetchRequest request, AgentListener verification) {
+        PartOpener opener = request instanceof FetchRequest.Tree tree
+                ? new StagingOpener(tree, indexes, /* untouched= */ null, /* links= */ null)
+                : PartOpener.ofFile(request);
+        unfinished.serveAgain(request, opener, verification);
+    }
+}

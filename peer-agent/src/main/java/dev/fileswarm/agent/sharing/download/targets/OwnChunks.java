@@ -1,0 +1,65 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.content.hash.Manifests;
+import dev.fileswarm.agent.content.hash.UnprovenException;
+import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.peer.transfer.ContentSource;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.HashingEvents;
+import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gives a download what the library already holds of its content. */
+@NullMarked
+record OwnChunks(Library library) {
+    private static final Logger log = LoggerFactory.getLogger(OwnChunks.class);
+
+    /** Leaves what cannot be read, or has changed, to be fetched from peers. */
+    void copy(ChunkSet wanted, PartFile part, AgentListener listener) throws IOException, InterruptedException {
+        ContentSource own = library.find(part.content(), part.scope()).orElse(null);
+        if (own == null) return;
+        ChunkSet chunks = own.held().filter(wanted::contains);
+        chunks.removeAll(part.held());
+        if (chunks.isEmpty() || !provideManifest(part)) return;
+        part.requireRoom(wanted);
+        listener.on(new AgentEvent.Note("copying from a local file with the same content"));
+        String name = part.finalPath().getFileName().toString();
+        LocalFill.run((into, offset) -> read(own, into, offset), part, chunks, new HashingEvents(name, listener));
+        if (chunks.stream().anyMatch(part::isCorrupt)) own.doubted();
+    }
+
+    private static void read(ContentSource own, ByteBuffer into, long offset) throws IOException {
+        ChunkLayout layout = own.content().layout();
+        ChunkIndex chunk = layout.chunkAt(offset);
+        int first = (int) ((offset - layout.chunkOffset(chunk)) / ChunkLayout.BLOCK_BYTES);
+        own.read(new BlockRun(chunk, first, Math.ceilDiv(into.remaining(), ChunkLayout.BLOCK_BYTES)), into);
+    }
+
+    /** Returns whether the part file has its manifest, or could get it from the library. */
+    boolean provideManifest(PartFile part) throws StoreException {
+        if (part.manifest().isPresent()) return true;
+        ContentSource own = library.find(part.content(), part.scope()).orElse(null);
+        if (own == null || own.held().isEmpty()) return false;
+        try {
+            byte[] hashes = own.chunkHashes(0, part.content().layout().chunkCount());
+            part.manifest(Manifests.prove(part.content(), hashes));
+            return true;
+        } catch (StoreException e) {
+            throw e;
+        } catch (IOException | UnprovenException e) {
+            log.info("cannot copy {} from a local file: {}", part.content(), e.getMessage());
+            return false;
+        }
+    }
+}

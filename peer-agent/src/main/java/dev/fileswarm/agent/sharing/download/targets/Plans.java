@@ -1,0 +1,67 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** What a request means for a download. */
+final class Plans {
+    private Plans() {}
+
+    /** What is left to do for the request of a file. */
+    static DownloadPlan of(FetchRequest request, PartFile part) throws AgentException {
+        return of(request.options(), part, wanted(request));
+    }
+
+    /** What is left to do to get these chunks. */
+    static DownloadPlan of(FetchOptions options, PartFile part, ChunkSet needed) {
+        Integer percent = options.pauseAtPercent();
+        return of(options, part.content())
+                .chunks(percent == null ? needed : FirstShare.of(needed, part.held(), percent));
+    }
+
+    static DownloadPlan of(FetchOptions options, ContentId content) {
+        DownloadPlan plan = DownloadPlan.whole(
+                        content, ThreadLocalRandom.current().nextLong())
+                .over(options.transport());
+        if (options.from() != null) plan = plan.onlyFrom(new PeerName(options.from()));
+        return options.idleTimeout().map(plan::patience).orElse(plan);
+    }
+
+    /** The chunks that the request of a file asks for. */
+    static ChunkSet wanted(FetchRequest request) throws AgentException {
+        ContentId content = content(request.content());
+        return request instanceof FetchRequest.Chunks part
+                ? chosen(part.chunks(), content)
+                : ChunkSet.all(content.layout().chunkCount());
+    }
+
+    private static ChunkSet chosen(List<Integer> chunks, ContentId content) throws AgentException {
+        int count = content.layout().chunkCount();
+        ChunkSet chosen = ChunkSet.none(count);
+        for (int chunk : chunks) {
+            if (chunk < 0 || chunk >= count) {
+                throw new AgentException(
+                        ErrorCode.NO_SUCH_CHUNK,
+                        "no such chunk: " + chunk,
+                        "this content has chunks 0 to " + (count - 1));
+            }
+            chosen.add(new ChunkIndex(chunk));
+        }
+        return chosen;
+    }
+
+    static ContentId content(String id) throws AgentException {
+        return UserInput.parse(() -> ContentId.parse(id), ErrorCode.BAD_CONTENT_ID, "copy the whole id");
+    }
+}

@@ -1,0 +1,137 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.peer.transfer.DownLine;
+import dev.fileswarm.agent.peer.transfer.RemotePeer;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.swarm.download.engine.BlameList;
+import dev.fileswarm.agent.swarm.download.engine.BlamelessFinder;
+import dev.fileswarm.agent.swarm.download.engine.DownloadEnd;
+import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
+import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
+import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
+import dev.fileswarm.agent.swarm.download.engine.PeerDialer;
+import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
+import dev.fileswarm.agent.swarm.download.engine.SourceFinder;
+import dev.fileswarm.agent.swarm.library.Library;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs download engines, and connects them to the tracker, the peer pool and the library. Thread-safe. */
+@NullMarked
+public final class Transfers {
+
+    private final Library library;
+    private final OwnChunks ownChunks;
+    private final SourceFinder finder;
+    private final PeerDialer dialer;
+    private final Meetings meetings;
+    private final DownLine line;
+    private final BlameList blames = new BlameList(Clock.system()::nanos);
+    private final ContentQueue queue = new ContentQueue();
+
+    public Transfers(Library library, SourceFinder finder, PeerDialer dialer, Meetings meetings, DownLine line) {
+
+        this.library = library;
+        this.ownChunks = new OwnChunks(library);
+        this.finder = finder;
+        this.dialer = dialer;
+        this.meetings = meetings;
+        this.line = line;
+    }
+
+    /** Waits until no other download has the content, and reserves it until the turn is closed. */
+    ContentQueue.Turn reserve(
+            ContentId content,
+            ContentQueue.Purpose purpose,
+            FetchOptions options,
+            JobControl job,
+            AgentListener listener)
+            throws AgentException, InterruptedException {
+        return queue.take(content, purpose, options.idleTimeoutSeconds(), job, listener);
+    }
+
+    /** Reserves the content of a request that saves it. */
+    ContentQueue.Turn reserve(FetchRequest request, JobControl job, AgentListener listener)
+            throws AgentException, InterruptedException {
+        return reserve(
+                request.contentId(),
+                new ContentQueue.Purpose.Saving(request.target().toString()),
+                request.options(),
+                job,
+                listener);
+    }
+
+    Library library() {
+        return library;
+    }
+
+    /** Fills the part file with the wanted chunks of a reserved content: first from local copies, then from peers. */
+    DownloadSummary run(DownloadPlan plan, PartFile part, DownloadTarget target, JobControl job, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        boolean isFromAnyPeer = plan.onlyFrom().isEmpty();
+        if (isFromAnyPeer) ownChunks.copy(plan.wanted(), part, job.cancellable(listener));
+        part.requireRoom(plan.wanted());
+        AgentListener observer = event -> {
+            if (event instanceof AgentEvent.Progress progress && progress.bytes() > 0) job.dataArrived();
+            listener.on(event);
+        };
+        try (FetchReporter reporter = new FetchReporter(part, library, blames, observer)) {
+            SourceFinder sources = isFromAnyPeer ? new BlamelessFinder(finder, blames, reporter::note) : finder;
+            RunningDownload engine =
+                    RunningDownload.start(plan.within(line), part, target, sources, dialer, reporter, Clock.system());
+            queue.started(engine);
+            job.engineStarted(engine);
+
+            DownloadSummary summary = awaitEnd(engine, plan.content(), reporter);
+            return switch (summary.end()) {
+                case DownloadEnd.Failed failed ->
+                    throw FetchReports.failure(
+                            failed, !(target instanceof DownloadTarget.ToStream) && part.receivedBytes() > 0);
+                case DownloadEnd.Cancelled _ -> throw new InterruptedException("cancelled");
+                case DownloadEnd.Finished _, DownloadEnd.Streamed _, DownloadEnd.ChosenChunksFetched _ -> summary;
+            };
+        }
+    }
+
+    /** Gets the manifest of a reserved content and no chunk, so that local data can be verified before peers are asked. */
+    void fetchManifest(FetchRequest request, PartFile part, JobControl job, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (ownChunks.provideManifest(part)) return;
+        DownloadPlan plan = Plans.of(request.options(), part.content())
+                .chunks(ChunkSet.none(part.content().layout().chunkCount()));
+        String state = request instanceof FetchRequest.Tree ? "index" : "fetching-manifest";
+        run(
+                plan,
+                part,
+                new DownloadTarget.InPlace(),
+                MetadataPhase.of(job),
+                MetadataPhase.of(state, part.content(), listener));
+    }
+
+    /** If the caller is interrupted, this cancels the engine and waits until it has stopped writing. */
+    private DownloadSummary awaitEnd(RunningDownload engine, ContentId content, FetchReporter reporter)
+            throws InterruptedException {
+        Consumer<RemotePeer> onPeer = peer -> {
+            if (blames.whyNot(peer.name(), content).isEmpty()) engine.met(peer);
+        };
+        meetings.begin(content, onPeer);
+        try {
+            return reporter.relayUntilEnd(engine);
+        } catch (InterruptedException e) {
+            engine.cancel();
+            engine.await();
+            throw e;
+        } finally {
+            meetings.end(onPeer);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.TreeProblems;
+import dev.fileswarm.agent.service.TreeReport;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.swarm.tree.reuse.CutList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** The tree of a request, with its text fields parsed. Its destination is not part of this. */
+@NullMarked
+record TreeDownload(ContentId body, TreeRequest tree, FetchOptions options, TreeId id, PathFilter filter) {
+    /** Fails if the request is malformed. */
+    static TreeDownload of(FetchRequest.Tree request) throws AgentException {
+        return of(request.content(), request.tree(), request.options());
+    }
+
+    /** All of a version. */
+    static TreeDownload of(ArtifactVersion version, FetchOptions options) throws AgentException {
+        return of(version.body(), TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true), options);
+    }
+
+    private static TreeDownload of(String bodyId, TreeRequest tree, FetchOptions options) throws AgentException {
+        ContentId body = Plans.content(bodyId);
+        TreeId id = UserInput.parse(() -> TreeId.parse(tree.id()), ErrorCode.BAD_CONTENT_ID, "copy the whole id");
+        try {
+            return new TreeDownload(body, tree, options, id, PathFilter.of(tree.include(), tree.exclude()));
+        } catch (IllegalArgumentException e) {
+            throw TreeProblems.badPattern(e);
+        }
+    }
+
+    /** One of the tree's contents, in the tree's scope. */
+    ScopedContent scoped(ContentId content) {
+        return new ScopedContent(content, tree.scope());
+    }
+
+    /** The id of the version's cut list. One that is malformed or too long for the body is ignored. */
+    Optional<ContentId> cutList() {
+        try {
+            return Optional.ofNullable(tree.cuts())
+                    .map(ContentId::parse)
+                    .filter(list -> list.sizeBytes() <= CutList.maxSizeBytes(body.sizeBytes()));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    PeerName owner() {
+        return Objects.requireNonNull(Reference.parse(tree.artifact()).owner());
+    }
+
+    /** Fails if the patterns select nothing, or if a link leaves the tree and the receiver has not allowed that. */
+    void requireAcceptable(TreeIndex index) throws AgentException {
+        if (!filter.selectsAll() && !filter.entriesOf(index).iterator().hasNext()) {
+            throw new AgentException(
+                    ErrorCode.FILE_NOT_FOUND,
+                    "the patterns select nothing in " + tree.reference(),
+                    "fileswarm ls lists the files of an artifact");
+        }
+        Optional<TreeEntry.Link> outside = tree.outsideLinks() ? Optional.empty() : index.firstOutsideLink();
+        if (outside.isPresent()) {
+            throw new AgentException(
+                    ErrorCode.UNSAFE_LINK,
+                    tree.reference() + " is refused: the link "
+                            + TreePaths.quote(outside.get().path()) + " points to "
+                            + TreePaths.quote(outside.get().target()) + ", which is outside the tree",
+                    "if you trust the owner, add --outside-links");
+        }
+    }
+
+    TreeReport report(FileProgress files, TreeIndex index) {
+        return new TreeReport(tree.id(), tree.reference(), files.total(), filter.bytesOf(index));
+    }
+}

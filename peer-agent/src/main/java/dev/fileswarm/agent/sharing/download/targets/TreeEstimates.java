@@ -1,0 +1,50 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchEstimate;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.HashingEvents;
+import dev.fileswarm.agent.service.TreeProblems;
+import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
+import dev.fileswarm.agent.sharing.tree.share.IndexCache;
+import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
+import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Works out what the download of a tree would do. Fetches the tree's metadata, and writes nothing outside the home. Thread-safe. */
+@NullMarked
+public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
+    /** Fails where the download would be refused. */
+    public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        TreeDownload download = TreeDownload.of(request);
+        try (IndexCache.Lease lease = indexes.open(download, listener);
+                TreeUpdate update = new TreeUpdate(
+                        request, download, lease.index(), heldTrees, new HashingEvents(request.fileName(), listener))) {
+            TreeIndex index = lease.index();
+            download.requireAcceptable(index);
+            update.examineTarget();
+            String target = request.target().toString();
+            long sizeBytes = download.filter().bytesOf(index);
+            if (update.isUpToDate()) return new FetchEstimate(target, sizeBytes, 0, 0, 0);
+            ReuseMap local = update.findLocalData(isNeeded -> isNeeded
+                    ? indexes.fetchCutList(download, Optional.empty(), true, JobControl.NONE, listener, _ -> {})
+                            .map(MetadataSource::file)
+                    : Optional.empty());
+            long fetchBytes = local.missingBytes(update.needed().chunksOf(index));
+            UpdatePlan plan = update.plan();
+            return plan == null
+                    ? new FetchEstimate(
+                            target, sizeBytes, fetchBytes, new FileProgress(index, download.filter()).total(), 0)
+                    : new FetchEstimate(target, sizeBytes, fetchBytes, plan.countWritten(), plan.countRemoved());
+        } catch (ScanException e) {
+            throw TreeProblems.of(e);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.peer.delta.BaseContent;
+import dev.fileswarm.agent.peer.delta.LocalBase;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.sharing.tree.share.IndexCache;
+import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
+import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
+import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
+import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Library;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Fetches the indexes and cut lists of trees from peers into the {@link IndexCache}. Thread-safe. */
+@NullMarked
+public final class TreeIndexes {
+    private static final Logger log = LoggerFactory.getLogger(TreeIndexes.class);
+    private static final long NEEDED_CUT_LIST_TIMEOUT_SECONDS = 10;
+    private static final long SPARE_CUT_LIST_TIMEOUT_SECONDS = 1;
+
+    private final IndexCache cache;
+    private final Transfers transfers;
+    private final TreeOwners owners;
+
+    public TreeIndexes(IndexCache cache, Transfers transfers, TreeOwners owners) {
+        this.cache = cache;
+        this.transfers = transfers;
+        this.owners = owners;
+    }
+
+    /** Where the index is once it has been fetched. */
+    Path fileOf(TreeRequest version) {
+        return cache.fileOf(version);
+    }
+
+    /** Fetches and validates the index of a version, and returns its path. */
+    public Path fetch(ArtifactVersion version, FetchOptions options, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        TreeDownload download = TreeDownload.of(version, options);
+        open(download, listener).close();
+        return fileOf(download.tree());
+    }
+
+    /** Opens the index, which is fetched unless it is cached. */
+    IndexCache.Lease open(TreeDownload download, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return open(download, Optional.empty(), JobControl.NONE, listener, _ -> {});
+    }
+
+    /** The same for a job, which may have an earlier index as a base, and counts the bytes that crossed the network. */
+    IndexCache.Lease open(
+            TreeDownload download,
+            Optional<BaseContent> base,
+            JobControl job,
+            AgentListener listener,
+            LongConsumer wireBytes)
+            throws AgentException, IOException, InterruptedException {
+        owners.remember(download);
+        return cache.open(
+                download.tree(),
+                download.body(),
+                file -> wireBytes.accept(
+                        transfer(download, download.id().index(), base, download.options(), file, job, listener)));
+    }
+
+    /** Where the cut list of a version is once it has been fetched; null if the version names no plausible one. */
+    @Nullable
+    Path cutListOf(TreeDownload download) {
+        return download.cutList()
+                .map(download::scoped)
+                .map(cache::fileOfCutList)
+                .orElse(null);
+    }
+
+    /**
+     * Fetches the cut list unless it is cached. A download can do without it, so this waits only briefly for a holder.
+     *
+     * @param isNeeded whether the list would save fetching data now
+     */
+    Optional<MetadataSource> fetchCutList(
+            TreeDownload download,
+            Optional<BaseContent> base,
+            boolean isNeeded,
+            JobControl job,
+            AgentListener listener,
+            LongConsumer wireBytes)
+            throws IOException, InterruptedException {
+        ContentId content = download.cutList().orElse(null);
+        if (content == null) return Optional.empty();
+        Path file = cache.fileOfCutList(download.scoped(content));
+        long timeoutSeconds = isNeeded ? NEEDED_CUT_LIST_TIMEOUT_SECONDS : SPARE_CUT_LIST_TIMEOUT_SECONDS;
+        FetchOptions options = FetchOptions.of(
+                download.options().from(), timeoutSeconds, download.options().transport());
+        try {
+            if (!IndexCache.isIntact(file, content))
+                wireBytes.accept(transfer(download, content, base, options, file, job, listener));
+            return Optional.of(new MetadataSource(content, file));
+        } catch (AgentException | StoreException e) {
+            log.info("The cut list of {} was not fetched: {}", download.tree().reference(), e.getMessage());
+            if (isNeeded)
+                listener.on(new AgentEvent.Note(
+                        "changed files are downloaded whole, since the version's cut list is unavailable"));
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the bytes that crossed the network. */
+    private long transfer(
+            TreeDownload download,
+            ContentId content,
+            Optional<BaseContent> base,
+            FetchOptions options,
+            Path file,
+            JobControl job,
+            AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        JobControl control = MetadataPhase.of(job);
+        AgentListener progress = MetadataPhase.of("index", download.body(), listener);
+        ContentQueue.Purpose purpose = new ContentQueue.Purpose.Saving(
+                "the index of " + download.tree().reference());
+        try (ContentQueue.Turn _ = transfers.reserve(content, purpose, options, control, progress)) {
+            if (Files.exists(file)) return 0; // the download ahead has fetched it
+            try (PartFile part = PartFile.open(
+                            Objects.requireNonNull(file.getParent()),
+                            file.getFileName().toString(),
+                            download.scoped(content),
+                            HashProgress.NONE,
+                            Umask.NONE);
+                    Library.Registration _ = transfers.library().serve(Hold.of(part))) {
+                DownloadPlan plan = Plans.of(options, content);
+                if (base.isPresent()) plan = plan.against(LocalBase.atSameOffsets(base.get(), content));
+                return transfers
+                        .run(plan, part, new DownloadTarget.ToFile(true), control, progress)
+                        .wireBytes();
+            }
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.SafeFileName;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.staging.StagedTree;
+import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.HashingEvents;
+import dev.fileswarm.agent.service.TreeProblems;
+import dev.fileswarm.agent.service.TreeReport;
+import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
+import dev.fileswarm.agent.sharing.tree.share.IndexCache;
+import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
+import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
+import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
+import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
+import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
+import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
+import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
+import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A folder, or the single file of an artifact. The index is fetched first. The body then goes into a staging folder, from this
+ * machine where possible, is checked against the index, and becomes the target or updates it.
+ */
+@NullMarked
+final class TreeTarget implements JobTarget {
+    private final FetchRequest.Tree request;
+    private final UnfinishedFiles unfinished;
+    private final Transfers transfers;
+    private final TreeIndexes indexes;
+    private final TreeSeeder seeder;
+    private final HeldTrees heldTrees;
+
+    /** Of the index and the cut list. */
+    private final AtomicLong metadataWireBytes = new AtomicLong();
+
+    TreeTarget(FetchRequest.Tree request, JobTargets targets) {
+        this.request = request;
+        this.unfinished = targets.unfinished();
+        this.transfers = targets.transfers();
+        this.indexes = targets.indexes();
+        this.seeder = targets.seeder();
+        this.heldTrees = targets.heldTrees();
+    }
+
+    /** Whether an existing target is in the way is known only once the index is here. */
+    @Override
+    public void requireAvailable() throws AgentException {
+        try {
+            SafeFileName.chosen(request.fileName());
+        } catch (StoreException e) {
+            throw DiskProblems.of(e);
+        }
+    }
+
+    @Override
+    public JobResult download(JobControl job, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        TreeDownload download = TreeDownload.of(request);
+        requireAvailable();
+        heldTrees.requireNoPrivateBase(request);
+        Optional<LeasedCopy> base = heldTrees.deltaBaseFor(request);
+        try (IndexCache.Lease lease = indexes.open(
+                        download, base.map(LeasedCopy::indexAsBase), job, listener, metadataWireBytes::addAndGet);
+                ContentQueue.Turn _ = transfers.reserve(request, job, listener);
+                TreeUpdate update =
+                        new TreeUpdate(request, download, lease.index(), heldTrees, hashing(job, listener))) {
+            TreeIndex index = lease.index();
+            download.requireAcceptable(index);
+            update.examineTarget();
+            TreeSeeder.Arrival arrival = new TreeSeeder.Arrival(
+                    download.tree(),
+                    request.target(),
+                    index,
+                    indexes.fileOf(download.tree()),
+                    indexes.cutListOf(download),
+                    update.needed());
+            JobResult result = update.isUpToDate()
+                    ? adopt(download, arrival, job, listener)
+                    : transfer(download, arrival, update, base, job, listener);
+            if (result.isFinished()) update.edited().ifPresent(edited -> listener.on(keptEdits(edited)));
+            return result;
+        } catch (InvalidIndexException e) {
+            unfinished.giveUp(request, true);
+            job.opened(0); // nothing is left to resume
+            throw TreeProblems.of(e, download.tree().reference());
+        } catch (AgentException e) {
+            throw e.is(ErrorCode.NO_SOURCE) ? unavailable(e, download) : e;
+        } catch (ScanException e) {
+            throw TreeProblems.of(e);
+        } catch (FileSystemException e) {
+            throw StoreException.of(e, "write", request.target());
+        } finally {
+            base.ifPresent(LeasedCopy::close);
+        }
+    }
+
+    private static AgentException unavailable(AgentException noSource, TreeDownload download) {
+        return new AgentException(
+                ErrorCode.NO_SOURCE,
+                String.valueOf(noSource.getMessage()),
+                "its publisher may be offline, or have overwritten a version that was pushed without --snapshot; see which are online: fileswarm versions "
+                        + download.tree().artifact());
+    }
+
+    private static AgentEvent keptEdits(UpdatePlan.Sample edited) {
+        return new AgentEvent.Note("kept your changes to " + edited + "; --force discards them");
+    }
+
+    private JobResult adopt(TreeDownload download, TreeSeeder.Arrival arrival, JobControl job, AgentListener listener)
+            throws IOException, InterruptedException {
+        job.opened(request.contentId().sizeBytes());
+        unfinished.giveUp(request, true);
+        request.left().forgetMap();
+        if (arrival.present().selectsAll()) seeder.adopt(arrival, hashing(job, listener));
+        listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
+        TreeIndex index = arrival.index();
+        ChunkSet chunks = download.filter().chunksOf(index);
+        FetchReport report = FetchReport.alreadyThere(request, chunks.size(), null);
+        return delivered(
+                report.withSavings(download.filter().bytesOf(index), 0),
+                download,
+                new FileProgress(index, download.filter()),
+                index);
+    }
+
+    private JobResult transfer(
+            TreeDownload download,
+            TreeSeeder.Arrival arrival,
+            TreeUpdate update,
+            Optional<LeasedCopy> base,
+            JobControl job,
+            AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        seeder.forgetDeleted(request.target());
+        ChunkSet needed = arrival.present().chunksOf(arrival.index());
+        FileProgress files = new FileProgress(arrival.index(), arrival.present());
+        PartOpener opener = new StagingOpener(request, indexes, update.untouched(), update.links());
+        PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
+        List<Library.Registration> served = new ArrayList<>();
+        boolean isPlacing = false;
+        try {
+            long foundBytes = part.receivedBytes();
+            job.opened(foundBytes);
+            served.add(transfers
+                    .library()
+                    .serve(new MetadataSource(download.id().index(), arrival.indexFile()).hold(part.scope())));
+            ReuseMap local = update.findLocalData(isNeeded -> {
+                Optional<MetadataSource> cutList = indexes.fetchCutList(
+                        download,
+                        base.flatMap(LeasedCopy::cutListAsBase),
+                        isNeeded,
+                        job,
+                        listener,
+                        metadataWireBytes::addAndGet);
+                cutList.map(source -> source.hold(part.scope()))
+                        .map(transfers.library()::serve)
+                        .ifPresent(served::add);
+                return cutList.map(MetadataSource::file);
+            });
+            if (!local.isEmpty()) {
+                transfers.fetchManifest(request, part, job, listener);
+                LocalFill.run(local, part, needed, hashing(job, listener));
+                transfers.library().announce(request.contentId());
+            }
+            Optional<Aligner> aligner =
+                    base.map(held -> Aligner.ofTrees(arrival.index(), local, held, held.bodyAsBase()));
+            DownloadSummary summary = new DeltaTransfer(transfers, part, job, files.addTo(listener, part))
+                    .run(Plans.of(request.options(), part, needed), aligner, new DownloadTarget.InPlace());
+            FetchReport report = FetchReports.of(part, summary, foundBytes);
+            if (request.options().pauseAtPercent() != null
+                    && (!part.isComplete() || request.destination().force())) return new JobResult(report, false);
+            isPlacing = true;
+            place(part, needed, arrival, update, job);
+            return delivered(report, download, files, arrival.index());
+        } finally {
+            served.forEach(Library.Registration::close);
+            unfinished.release(part);
+            if (isPlacing)
+                unfinished.closeFailed(request); // after a failure here, the next run verifies the files again
+            transfers.library().announce(request.contentId());
+        }
+    }
+
+    private void place(PartFile part, ChunkSet needed, TreeSeeder.Arrival arrival, TreeUpdate update, JobControl job)
+            throws IOException, InterruptedException {
+        StagedTree staged = (StagedTree) part.data();
+        Manifest manifest = part.manifest().orElseThrow();
+        staged.complete(manifest, update.plan(), request.destination().umask(), (_, _) -> job.requireWanted());
+        update.beginReplacing();
+        part.finish(request.destination().force(), needed);
+        // The tree is in place, so it gets its record even if the download was cancelled during the sync.
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            seeder.seed(arrival, staged.metadata(), manifest);
+        } finally {
+            if (wasInterrupted) Thread.currentThread().interrupt();
+        }
+    }
+
+    private JobResult delivered(FetchReport ofBody, TreeDownload download, FileProgress files, TreeIndex index) {
+        TreeReport tree = download.report(files, index);
+        // The body has padding, and of a part it has the neighbours' bytes.
+        FetchReport report = ofBody.withSavings(
+                Math.min(ofBody.reusedBytes(), tree.size()), ofBody.wireBytes() + metadataWireBytes.get());
+        return new JobResult(report.ofTree(request.target(), tree), true);
+    }
+
+    private HashProgress hashing(JobControl job, AgentListener listener) {
+        return new HashingEvents(request.fileName(), job.cancellable(listener));
+    }
+}

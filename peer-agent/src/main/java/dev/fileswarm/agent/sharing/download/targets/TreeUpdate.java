@@ -1,0 +1,193 @@
+package dev.fileswarm.agent.sharing.download.targets;
+
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.staging.FormerVersion;
+import dev.fileswarm.agent.content.tree.staging.KeptFiles;
+import dev.fileswarm.agent.content.tree.staging.LinkPlan;
+import dev.fileswarm.agent.content.tree.staging.UntouchedFiles;
+import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
+import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
+import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
+import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
+import dev.fileswarm.agent.swarm.tree.reuse.ReuseSearch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What this machine already has of a tree: at the target, in other trees that the agent holds, and in the paths of {@code --reuse}. */
+@NullMarked
+final class TreeUpdate implements AutoCloseable {
+    /** Fetches the version's cut list, if it has one that a peer holds. */
+    interface CutListFetch {
+        /** Returns the file. A list that is not needed now is only fetched to be passed on. */
+        Optional<Path> fetch(boolean isNeeded) throws IOException, InterruptedException;
+    }
+
+    private final FetchRequest request;
+    private final TreeDownload download;
+    private final TreeIndex index;
+    private final HeldTrees heldTrees;
+    private final HashProgress progress;
+    private final List<LeasedCopy> leases = new ArrayList<>();
+
+    /** Null if the target is created as a whole, or was found equal without a record. */
+    private @Nullable UpdatePlan plan;
+
+    private @Nullable LeasedCopy former;
+
+    /** Null unless a new target shares files with the copy of another version. */
+    private @Nullable LinkPlan links;
+
+    private @Nullable LeasedCopy linkBase;
+    private boolean isUpToDate;
+
+    TreeUpdate(
+            FetchRequest request, TreeDownload download, TreeIndex index, HeldTrees heldTrees, HashProgress progress) {
+        this.request = request;
+        this.download = download;
+        this.index = index;
+        this.heldTrees = heldTrees;
+        this.progress = progress;
+    }
+
+    /** Compares an existing target with the tree, and fails if the download may not change it. Call this first. */
+    void examineTarget() throws AgentException, IOException, InterruptedException {
+        Path target = request.target();
+        boolean force = request.destination().force();
+        if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            planLinks();
+            return;
+        }
+        boolean hasRightKind = ExistingTarget.hasKindOf(index, target);
+        Optional<LeasedCopy> recorded =
+                hasRightKind ? heldTrees.downloadedTo(target, download.tree().artifact()) : Optional.empty();
+        recorded.ifPresent(leases::add);
+        former = recorded.filter(copy -> copy.index().isSingleFile() == index.isSingleFile())
+                .orElse(null);
+        if (former == null && !force) {
+            // An empty folder is filled file by file, so an interrupted run leaves a part of the tree in it.
+            boolean mayLack = hasRightKind
+                    && !index.isSingleFile()
+                    && (Folders.isVacant(target) || request.left().exists());
+            ExistingTarget.requireEqual(target, download, index, mayLack, progress);
+            isUpToDate = !mayLack;
+            if (isUpToDate) return;
+        }
+        if (hasRightKind) {
+            if (former != null && !force) requireOneVersion(former.record());
+            FormerVersion before = former == null ? null : former.asFormerVersion(download.id());
+            plan = UpdatePlan.make(index, download.filter(), target, before, force, progress);
+            boolean isRecorded = former != null
+                    && former.record().tree().equals(download.tree().id());
+            isUpToDate = plan.changesNothing() && (isRecorded || plan.edited().count() == 0);
+        } else {
+            ExistingTarget.requireNoFolder(target);
+        }
+    }
+
+    private void planLinks() throws IOException {
+        TreeRequest.HardLinks wanted = download.tree().hardLinks();
+        Path base = wanted == null || wanted.base() == null ? null : Path.of(wanted.base());
+        if (base == null || !Files.exists(base)) return;
+        LeasedCopy copy =
+                heldTrees.downloadedTo(base, download.tree().artifact()).orElse(null);
+        if (copy == null) return;
+        leases.add(copy);
+        linkBase = copy;
+        if (copy.index().isSingleFile() == index.isSingleFile())
+            links = LinkPlan.make(index, base, copy.asFormerVersion(download.id()));
+    }
+
+    /** Updating another part than was downloaded would leave files of two versions, of which only one can be recorded. */
+    private void requireOneVersion(TreeCopy recorded) throws AgentException {
+        TreeRequest wanted = download.tree();
+        boolean isSamePart = recorded.include().equals(wanted.include())
+                && recorded.exclude().equals(wanted.exclude());
+        if (isSamePart || download.filter().selectsAll() || recorded.tree().equals(wanted.id())) return;
+        throw new AgentException(
+                ErrorCode.FILE_EXISTS,
+                request.target() + " holds v" + recorded.version()
+                        + ", and updating only this part would mix two versions",
+                "use the patterns of the earlier download or none, or choose another name (-o NAME)");
+    }
+
+    /** Call this before the first file of the target is replaced. */
+    void beginReplacing() throws IOException {
+        if (former != null && !former.record().tree().equals(download.tree().id())) former.beginUpdate(download.id());
+    }
+
+    /** Whether nothing has to be written. */
+    boolean isUpToDate() {
+        return isUpToDate;
+    }
+
+    @Nullable
+    UpdatePlan plan() {
+        return plan;
+    }
+
+    @Nullable
+    LinkPlan links() {
+        return links;
+    }
+
+    UntouchedFiles untouched() {
+        if (links != null) return links.untouched();
+        return plan == null ? UntouchedFiles.none() : plan.untouched();
+    }
+
+    /** Selects the files that the target will have as the tree has them. */
+    PathFilter needed() {
+        return untouched().needed(download.filter());
+    }
+
+    /** The files that stay as the user has changed them, if there are any. */
+    Optional<UpdatePlan.Sample> edited() throws IOException {
+        return plan == null ? Optional.empty() : Optional.of(plan.edited()).filter(sample -> sample.count() > 0);
+    }
+
+    private KeptFiles kept() {
+        if (links != null) return links.kept();
+        return plan == null ? KeptFiles.none(index, request.target()) : plan.kept();
+    }
+
+    /** The map is valid until this object is closed. */
+    ReuseMap findLocalData(CutListFetch cutList) throws IOException, InterruptedException {
+
+        ReuseSearch search = new ReuseSearch(index, untouched().written(download.filter()), kept(), progress);
+        List<LeasedCopy> held = heldTrees.likeliestFor(
+                download.tree().artifact(), download.tree().scope());
+        leases.addAll(held);
+        held.forEach(search::findEqualFilesIn);
+        if (plan != null) {
+            search.addCandidates(plan.replacedLargeFiles());
+            search.searchPaths(plan.equalAddedFiles());
+        } else if (linkBase != null) {
+            search.addChangedFilesOf(linkBase);
+        } else if (!held.isEmpty()
+                && held.getFirst().record().artifact().equals(download.tree().artifact())) {
+            search.addChangedFilesOf(held.getFirst());
+        }
+        search.searchPaths(request.options().reusePaths());
+        return search.finish(cutList.fetch(search.needsCutList()).orElse(null));
+    }
+
+    @Override
+    public void close() {
+        leases.forEach(LeasedCopy::close);
+    }
+}

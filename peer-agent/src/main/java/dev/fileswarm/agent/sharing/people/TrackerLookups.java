@@ -1,0 +1,247 @@
+package dev.fileswarm.agent.sharing.people;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Typos;
+import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.content.store.SafeFileName;
+import dev.fileswarm.agent.content.store.Spellings;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactFinder;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FileRow;
+import dev.fileswarm.agent.service.LookupService;
+import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.tracker.Content;
+import dev.fileswarm.agent.tracker.Offer;
+import dev.fileswarm.agent.tracker.OfferFilter;
+import dev.fileswarm.agent.tracker.Page;
+import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerUnreachableException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Looks files and artifacts up at the tracker, and files in the cached list while the tracker is unreachable. */
+@NullMarked
+public final class TrackerLookups implements LookupService {
+    private static final int MAX_CANDIDATES = 10;
+    private static final int MAX_NAMESAKES = 3;
+
+    /** Names that a mistyped one is compared with. */
+    private static final int MAX_COMPARED = 1_000;
+
+    public interface Query<T> {
+        T ask(TrackerClient tracker) throws TrackerException;
+    }
+
+    /** The way to the tracker, which signs in where that is needed. */
+    public interface Access {
+        <T> T read(Query<T> query) throws AgentException, IOException;
+    }
+
+    private final Access tracker;
+    private final TableFile cache;
+
+    public TrackerLookups(Access tracker, Path home) {
+        this.tracker = tracker;
+        this.cache = new TableFile(home.resolve(TableFile.FILE_NAME));
+    }
+
+    /** The lookups of a running agent. It leaves the tracker's failures to the caller, which can sign in and advise better. */
+    public static LookupService ofAgent(TrackerClient client, BooleanSupplier isOnline, Path home) {
+        Access access = new Access() {
+            @Override
+            public <T> T read(Query<T> query) throws AgentException {
+                try {
+                    if (isOnline.getAsBoolean()) return query.ask(client);
+                } catch (TrackerException e) {
+                    throw failed(String.valueOf(e.getMessage()));
+                }
+                throw failed("the agent is offline");
+            }
+        };
+        return new TrackerLookups(access, home);
+    }
+
+    private static AgentException failed(String why) {
+        return new AgentException(AgentException.Kind.FAILED, TRACKER_FAILED, why, "fileswarm doctor");
+    }
+
+    @Override
+    public boolean asks(List<String> trackers) throws AgentException, IOException {
+        try {
+            List<String> urls = trackers.isEmpty()
+                    ? List.of(TrackerAddress.DEFAULT.url())
+                    : trackers.stream()
+                            .map(text -> TrackerAddress.parse(text).url())
+                            .toList();
+            return urls.contains(tracker.read(TrackerClient::url));
+        } catch (IllegalArgumentException e) {
+            return false; // the caller reports the address
+        }
+    }
+
+    @Override
+    public Offers offers(OfferFilter filter, int limit) throws AgentException, IOException {
+        List<FileRow> rows = new ArrayList<>();
+        String after = null;
+        do {
+            String cursor = after;
+            int wanted = Math.min(Page.MAX_LIMIT, limit - rows.size());
+            Page<Offer> page = tracker.read(client -> client.offers(filter, cursor, wanted));
+            page.items().forEach(offer -> rows.add(FileRow.of(offer)));
+            after = page.next();
+        } while (after != null && rows.size() < limit);
+        return new Offers(rows, after != null);
+    }
+
+    @Override
+    public OfferedFile file(String text, @Nullable String owner) throws AgentException, IOException {
+        String digits = text.toLowerCase(Locale.ROOT);
+        if (digits.matches("[0-9a-f]{64}-[0-9].*")) return new OfferedFile(wholeId(digits), null, false);
+        Map<String, OfferedFile> found = new LinkedHashMap<>();
+        try {
+            addByName(found, text, owner);
+            if (ContentId.looksLikePrefix(digits)) addByPrefix(found, digits);
+        } catch (TrackerUnreachableException e) {
+            found.clear();
+            addCached(found, text, owner);
+            if (found.isEmpty()) throw e;
+        }
+        if (found.isEmpty()) throw notOffered(text, owner);
+        if (found.size() > 1) throw ambiguous(text, List.copyOf(found.values()));
+        return found.values().iterator().next();
+    }
+
+    private static String wholeId(String text) throws AgentException {
+        return UserInput.parse(() -> ContentId.parse(text).toString(), ErrorCode.BAD_CONTENT_ID, "copy the whole id");
+    }
+
+    private void addByName(Map<String, OfferedFile> found, String text, @Nullable String owner)
+            throws AgentException, IOException {
+        try {
+            SafeFileName.chosen(text);
+        } catch (StoreException e) {
+            return; // no file can have this name
+        }
+        for (String name : Spellings.of(text)) {
+            for (FileRow row : offers(OfferFilter.named(name, peer(owner)), Integer.MAX_VALUE)
+                    .rows()) {
+                found.put(row.content(), new OfferedFile(row.content(), name, false));
+            }
+            if (!found.isEmpty()) return;
+        }
+    }
+
+    private void addByPrefix(Map<String, OfferedFile> found, String prefix) throws AgentException, IOException {
+        for (Content content : tracker.read(client -> client.contents(prefix, null, MAX_CANDIDATES + 1))
+                .items()) {
+            String id = content.content().toString();
+            String name = content.names().isEmpty() ? null : content.names().getFirst();
+            found.putIfAbsent(id, new OfferedFile(id, name, false));
+        }
+    }
+
+    private void addCached(Map<String, OfferedFile> found, String text, @Nullable String owner) throws IOException {
+        List<String> names = Spellings.of(text);
+        String digits = text.toLowerCase(Locale.ROOT);
+        boolean isPrefix = ContentId.looksLikePrefix(digits);
+        for (FileRow row : cache.read().map(TableFile.Seen::rows).orElse(List.of())) {
+            if (owner != null && !owner.equalsIgnoreCase(row.owner())) continue;
+            OfferedFile file = new OfferedFile(row.content(), row.name(), true);
+            if (names.contains(row.name())) found.put(row.content(), file);
+            else if (isPrefix && row.content().startsWith(digits)) found.putIfAbsent(row.content(), file);
+        }
+    }
+
+    private AgentException notOffered(String text, @Nullable String owner) throws AgentException, IOException {
+        List<String> names = offers(OfferFilter.named(null, peer(owner)), MAX_COMPARED).rows().stream()
+                .map(FileRow::name)
+                .toList();
+        return new AgentException(
+                ErrorCode.FILE_NOT_FOUND,
+                (owner == null ? "nobody offers" : owner + " does not offer") + " \"" + text + "\"",
+                Typos.nearest(text, names)
+                        .map(name -> "did you mean \"" + name + "\"?")
+                        .orElse(SEARCH_ADVICE));
+    }
+
+    private static AgentException ambiguous(String text, List<OfferedFile> files) {
+        StringBuilder message = new StringBuilder("\"" + text + "\" matches " + files.size() + " different files:");
+        for (OfferedFile file : files.subList(0, Math.min(files.size(), MAX_CANDIDATES))) {
+            String size = PlainFiles.size(ContentId.parse(file.content()).sizeBytes());
+            message.append("\n    " + file.content() + "  " + size + (file.name() == null ? "" : "  " + file.name()));
+        }
+        if (files.size() > MAX_CANDIDATES) message.append("\n    ...");
+        return new AgentException(
+                AgentException.Kind.FAILED, "ambiguous", message.toString(), "use the id, or a longer prefix of it");
+    }
+
+    @Override
+    public String nameOf(OfferedFile file, @Nullable String owner) throws AgentException, IOException {
+        ContentId content = ContentId.parse(file.content());
+        try {
+            if (owner != null) {
+                long size = content.sizeBytes();
+                for (FileRow row : offers(new OfferFilter(null, null, peer(owner), size, size, null), Page.MAX_LIMIT)
+                        .rows()) {
+                    if (row.content().equals(file.content())) return row.name();
+                }
+            }
+            List<String> names = tracker.read(client -> client.content(content)).names();
+            if (!names.isEmpty()) return names.getFirst();
+        } catch (TrackerUnreachableException e) {
+            if (file.name() == null) throw e;
+        }
+        return Objects.requireNonNullElse(file.name(), content.shortForm());
+    }
+
+    @Override
+    public List<ArtifactVersion> artifacts(@Nullable String words, @Nullable String owner, int limit)
+            throws AgentException, IOException {
+        return tracker.read(client -> client.artifacts().latest(words, peer(owner), limit)).stream()
+                .map(ArtifactVersion::of)
+                .toList();
+    }
+
+    @Override
+    public List<String> namesakes(String reference) throws AgentException, IOException {
+        ArtifactName name = Reference.parse(reference).name();
+        try {
+            return tracker
+                    .read(client -> client.artifacts().list(null, null, name, null, MAX_NAMESAKES))
+                    .items()
+                    .stream()
+                    .map(artifact -> artifact.owner() + "/" + artifact.name())
+                    .toList();
+        } catch (TrackerException e) {
+            return List.of(); // as from a tracker of a release without artifacts
+        }
+    }
+
+    @Override
+    public Optional<String> suggestArtifact(String reference) throws AgentException, IOException {
+        return tracker.read(
+                client -> new ArtifactFinder(client.artifacts()).suggestArtifact(Reference.parse(reference)));
+    }
+
+    private static @Nullable PeerName peer(@Nullable String name) {
+        return name == null ? null : new PeerName(name);
+    }
+}

@@ -1,0 +1,138 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.content.hash.Manifests;
+import dev.fileswarm.agent.content.hash.UnprovenException;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The folder in the home that belongs to one {@link TreeCopy}: its record, its {@link TreeMetadata}, its manifest, and a snapshot. */
+record CopyFolder(Path path) {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String PUBLIC_TREES = "trees";
+
+    /** Earlier releases would serve these copies to every machine, and do not look here. */
+    private static final String PRIVATE_TREES = "private-trees";
+
+    static CopyFolder create(Path storeFolder, boolean isPrivate) throws IOException {
+        Path parent = Files.createDirectories(storeFolder.resolve(isPrivate ? PRIVATE_TREES : PUBLIC_TREES));
+        return new CopyFolder(Files.createTempDirectory(parent, ""));
+    }
+
+    /** All folders in a store, with or without a record. */
+    static List<CopyFolder> list(Path storeFolder) throws IOException {
+        List<CopyFolder> folders = new ArrayList<>();
+        for (String name : List.of(PUBLIC_TREES, PRIVATE_TREES)) {
+            if (!Files.isDirectory(storeFolder.resolve(name))) continue;
+            try (Stream<Path> children = Files.list(storeFolder.resolve(name))) {
+                children.map(CopyFolder::new).forEach(folders::add);
+            }
+        }
+        return folders;
+    }
+
+    /** Makes the folder describe a copy. A folder without this record is the leftover of an interrupted push or removal. */
+    void save(TreeCopy copy) throws IOException {
+        PrivateFiles.write(recordFile(), JSON.writeValueAsString(copy));
+    }
+
+    boolean hasRecord() {
+        return !Files.notExists(recordFile());
+    }
+
+    TreeCopy load() throws IOException {
+        try {
+            return JSON.readValue(Files.readAllBytes(recordFile()), TreeCopy.class);
+        } catch (JacksonException e) {
+            throw new IOException(recordFile() + " is damaged", e);
+        }
+    }
+
+    /** Deletes the record first, so that a half-deleted folder is never served. */
+    void delete() throws IOException {
+        if (Files.isDirectory(path)) Files.deleteIfExists(recordFile());
+        Folders.deleteRecursively(path);
+    }
+
+    private Path recordFile() {
+        return path.resolve("copy.json");
+    }
+
+    FileTime savedAt() throws IOException {
+        return Files.getLastModifiedTime(recordFile());
+    }
+
+    /** The ids of the trees that updates have begun to write over this copy. A finished update deletes this folder. */
+    List<String> begunUpdates() throws IOException {
+        return Files.exists(updatesFile()) ? Files.readAllLines(updatesFile()) : List.of();
+    }
+
+    void addBegunUpdate(String treeId) throws IOException {
+        Set<String> ids = new LinkedHashSet<>(begunUpdates());
+        if (ids.add(treeId)) PrivateFiles.write(updatesFile(), String.join("\n", ids) + "\n");
+    }
+
+    private Path updatesFile() {
+        return path.resolve("begun-updates");
+    }
+
+    TreeMetadata metadata() {
+        return new TreeMetadata(path);
+    }
+
+    Path snapshot() {
+        return path.resolve("snapshot");
+    }
+
+    /** The identities of the snapshot's files. Those of the metadata stay the source's, for the next push to compare with. */
+    Path snapshotIdentities() {
+        return path.resolve("snapshot-identities");
+    }
+
+    /** A partial download has too few block hashes to compute the manifest from, so every copy stores it. */
+    void writeManifest(Manifest manifest) throws IOException {
+        Files.write(
+                manifestFile(), manifest.slice(0, manifest.content().layout().chunkCount()));
+    }
+
+    Manifest readManifest(ContentId body) throws IOException {
+        try {
+            return Manifests.prove(body, Files.readAllBytes(manifestFile()));
+        } catch (UnprovenException e) {
+            throw new IOException(manifestFile() + " is damaged", e);
+        }
+    }
+
+    /** Makes the metadata durable, before the record refers to it. */
+    void sync() throws IOException {
+        for (Path file : List.of(
+                metadata().index(),
+                metadata().blockHashes(),
+                metadata().identities(),
+                metadata().cuts(),
+                manifestFile())) {
+            if (file.equals(metadata().cuts()) && !Files.exists(file)) continue;
+            SteadyFile.sync(file);
+        }
+        PlainFiles.forceFolder(path);
+    }
+
+    private Path manifestFile() {
+        return path.resolve("manifest");
+    }
+}

@@ -1,0 +1,121 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Library;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the copies in the {@link Library} that a download can build on. The caller closes what it gets. Thread-safe. */
+public final class HeldTrees {
+    private static final Logger log = LoggerFactory.getLogger(HeldTrees.class);
+
+    /** Each copy that is searched costs reading its index, and three descriptors. */
+    private static final int MAX_SEARCHED = 16;
+
+    private final Library library;
+
+    public HeldTrees(Library library) {
+        this.library = library;
+    }
+
+    /** The version of an artifact that was downloaded to a path. A pushed folder is the user's own, and never counts. */
+    public Optional<LeasedCopy> downloadedTo(Path target, String artifact) throws IOException {
+        return downloadedTo(target, copy -> copy.artifact().equals(artifact));
+    }
+
+    /** The copy that was downloaded to a path, if its record meets a condition. */
+    public Optional<LeasedCopy> downloadedTo(Path target, Predicate<TreeCopy> condition) throws IOException {
+        Path realTarget = target.toRealPath();
+        return library.sources(Hold.Reason.TREE, SharedTree.class).stream()
+                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
+                        && tree.root().equals(realTarget)
+                        && condition.test(tree.copy()))
+                .max(Comparator.comparingInt(tree -> tree.copy().chunks().size()))
+                .flatMap(HeldTrees::lease);
+    }
+
+    /** The copies most likely to share files with an artifact: its own versions from the newest, then others. */
+    public List<LeasedCopy> likeliestFor(String artifact, Scope scope) {
+        ToLongFunction<SharedTree> rank =
+                tree -> tree.copy().artifact().equals(artifact) ? tree.copy().version() : 0;
+        return library.sources(Hold.Reason.TREE, SharedTree.class).reversed().stream()
+                .filter(tree -> tree.copy().missingSinceMillis() == 0
+                        && tree.copy().scope().supplies(scope))
+                .sorted(Comparator.comparingLong(rank).reversed())
+                .limit(MAX_SEARCHED)
+                .flatMap(tree -> lease(tree).stream())
+                .toList();
+    }
+
+    /**
+     * The copy against which a download requests deltas: one that {@code --reuse} names, or else the nearest version of the
+     * artifact, which other machines are the most likely to hold too.
+     */
+    public Optional<LeasedCopy> deltaBaseFor(FetchRequest.Tree request) throws IOException {
+        TreeRequest wanted = request.tree();
+        Set<Path> named = new HashSet<>();
+        for (Path path : request.options().reusePaths()) {
+            if (Files.exists(path)) named.add(path.toRealPath());
+        }
+        return library.sources(Hold.Reason.TREE, SharedTree.class).stream()
+                .filter(tree ->
+                        named.contains(tree.root()) || tree.copy().artifact().equals(wanted.artifact()))
+                .filter(tree -> tree.copy().scope().supplies(wanted.scope())
+                        && !tree.copy().tree().equals(wanted.id()))
+                .filter(tree -> !tree.held().isEmpty() && Files.exists(tree.root()))
+                .min(Comparator.comparing((SharedTree tree) -> !named.contains(tree.root()))
+                        .thenComparingLong(tree -> Math.abs(tree.copy().version() - wanted.version())))
+                .flatMap(HeldTrees::lease);
+    }
+
+    /** Fails if a download would build on the files of another, private artifact, because its result is served to other readers. */
+    public void requireNoPrivateBase(FetchRequest request) throws AgentException, IOException {
+        String artifact =
+                request instanceof FetchRequest.Tree version ? version.tree().artifact() : "";
+        List<Path> bases = new ArrayList<>(request.options().reusePaths());
+        bases.add(request.target());
+        for (SharedTree tree : library.sources(Hold.Reason.TREE, SharedTree.class)) {
+            TreeCopy copy = tree.copy();
+            if (!copy.scope().isPrivate() || copy.artifact().equals(artifact)) continue;
+            for (Path base : bases) {
+                if (!overlap(base, Path.of(copy.path()))) continue;
+                throw new AgentException(
+                        ErrorCode.FILE_REFUSED,
+                        base + " has files of the private " + copy.reference()
+                                + ", which this download could pass on to machines that are not its readers",
+                        "use another path, or delete those files first");
+            }
+        }
+    }
+
+    private static boolean overlap(Path path, Path root) throws IOException {
+        if (!Files.exists(path) || !Files.exists(root)) return false;
+        Path real = path.toRealPath();
+        return real.startsWith(root) || root.startsWith(real);
+    }
+
+    private static Optional<LeasedCopy> lease(SharedTree tree) {
+        try {
+            return Optional.of(tree.lease());
+        } catch (IOException e) {
+            log.info("The record of {} cannot be used: {}", tree.root(), e.toString());
+            return Optional.empty();
+        }
+    }
+}

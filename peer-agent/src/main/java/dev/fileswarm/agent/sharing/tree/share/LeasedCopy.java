@@ -1,0 +1,77 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.staging.FormerVersion;
+import dev.fileswarm.agent.peer.delta.BaseContent;
+import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A served copy of a tree, kept open while a download draws on it. Thread-safe. */
+public final class LeasedCopy implements HeldTree, AutoCloseable {
+    private final SharedTree tree;
+    private final CopyHandle.Lease lease;
+
+    LeasedCopy(SharedTree tree, CopyHandle.Lease lease) {
+        this.tree = tree;
+        this.lease = lease;
+    }
+
+    public TreeCopy record() {
+        return tree.copy();
+    }
+
+    public BaseContent bodyAsBase() {
+        return tree.asBase();
+    }
+
+    public BaseContent indexAsBase() {
+        return tree.metadata().getFirst().asBase();
+    }
+
+    public Optional<BaseContent> cutListAsBase() {
+        return tree.metadata().stream().skip(1).findFirst().map(MetadataSource::asBase);
+    }
+
+    /** Describes this copy for an update to a tree. An unfinished update to another tree makes the record inaccurate. */
+    public FormerVersion asFormerVersion(TreeId next) throws IOException {
+        boolean isSettled = tree.folder().begunUpdates().stream().allMatch(next.toString()::equals);
+        PathFilter downloaded = PathFilter.of(record().include(), record().exclude());
+        return lease.copy().asFormerVersion(entry -> isSettled && downloaded.selects(entry));
+    }
+
+    /** Records durably that files of another tree are about to replace those of this copy. */
+    public void beginUpdate(TreeId next) throws IOException {
+        tree.folder().addBegunUpdate(next.toString());
+    }
+
+    @Override
+    public Optional<Path> cutList() {
+        return tree.metadata().stream().skip(1).findFirst().map(MetadataSource::file);
+    }
+
+    @Override
+    public TreeIndex index() {
+        return lease.copy().index();
+    }
+
+    @Override
+    public Optional<Path> findUnchanged(TreeEntry.File file) {
+        return lease.copy().findUnchanged(file);
+    }
+
+    /** Whether a file that has this identity now is unchanged. */
+    public boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {
+        return lease.copy().isRecorded(file, identity);
+    }
+
+    @Override
+    public void close() {
+        lease.close();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.content.hash.BlockHasher;
+import dev.fileswarm.agent.content.hash.ChunkHasher;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.Manifests;
+import dev.fileswarm.agent.content.hash.UnprovenException;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.peer.transfer.ContentSource;
+import dev.fileswarm.agent.swarm.library.Hold;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the index or the cut list of a tree from a file in the home, which never changes. Thread-safe. */
+public final class MetadataSource implements ContentSource {
+    private final ContentId content;
+    private final Path file;
+
+    @GuardedBy("this")
+    private @Nullable Manifest manifest;
+
+    public MetadataSource(ContentId content, Path file) {
+        this.content = content;
+        this.file = file;
+    }
+
+    public Hold hold(Scope scope) {
+        return new Hold(this, Hold.Reason.METADATA, scope);
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    @Override
+    public ContentId content() {
+        return content;
+    }
+
+    @Override
+    public ChunkSet held() {
+        return ChunkSet.all(content.layout().chunkCount());
+    }
+
+    @Override
+    public void read(BlockRun run, ByteBuffer into) throws IOException {
+        manifest();
+        readAt(into, content.layout().offsetOf(run));
+    }
+
+    @Override
+    public byte[] chunkHashes(int first, int count) throws IOException {
+        return manifest().slice(first, count);
+    }
+
+    @Override
+    public byte[] blockHashes(ChunkIndex chunk, int first, int count) throws IOException {
+        return BlockHasher.hashesOf(this::readAt, content.layout(), new BlockRun(chunk, first, count));
+    }
+
+    /** Computed for the first request, which also proves that the file is intact. */
+    private synchronized Manifest manifest() throws IOException {
+        if (manifest == null) {
+            try {
+                manifest = Manifests.prove(
+                        content, ChunkHasher.hash(content.layout(), held(), this::readAt, HashProgress.NONE));
+            } catch (UnprovenException e) {
+                throw new IOException(file + " is damaged", e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while hashing " + file);
+            }
+        }
+        return manifest;
+    }
+
+    private void readAt(ByteBuffer into, long offset) throws IOException {
+        SteadyFile.readOnce(file, into, offset);
+    }
+}

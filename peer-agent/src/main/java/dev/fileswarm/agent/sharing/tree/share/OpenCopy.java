@@ -1,0 +1,183 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.content.hash.BlockHasher;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.staging.FormerVersion;
+import dev.fileswarm.agent.swarm.library.FileCheck;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The files of a {@link TreeCopy}, seen through its open metadata. Thread-safe. */
+final class OpenCopy implements Closeable {
+    private final Path root;
+    private final boolean followsLinks;
+    private final Manifest manifest;
+    private final TreeIndex index;
+    private final BlockHashFile blockHashes;
+    private final FileIdentityTable identities;
+
+    private OpenCopy(
+            TreeCopy copy,
+            Path root,
+            Manifest manifest,
+            TreeIndex index,
+            BlockHashFile blockHashes,
+            FileIdentityTable identities) {
+        this.root = root;
+        this.followsLinks = copy.followsLinks();
+        this.manifest = manifest;
+        this.index = index;
+        this.blockHashes = blockHashes;
+        this.identities = identities;
+    }
+
+    static OpenCopy open(TreeCopy copy, Path root, CopyFolder folder) throws IOException {
+        Manifest manifest = folder.readManifest(ContentId.parse(copy.body()));
+        TreeIndex index = TreeIndex.open(folder.metadata().index());
+        BlockHashFile blockHashes = null;
+        try {
+            blockHashes = BlockHashFile.openReadOnly(folder.metadata().blockHashes());
+            Path identities = copy.origin() == TreeCopy.Origin.SNAPSHOT
+                    ? folder.snapshotIdentities()
+                    : folder.metadata().identities();
+            return new OpenCopy(copy, root, manifest, index, blockHashes, FileIdentityTable.open(identities));
+        } catch (IOException e) {
+            index.close();
+            if (blockHashes != null) blockHashes.close();
+            throw e;
+        }
+    }
+
+    TreeIndex index() {
+        return index;
+    }
+
+    Manifest manifest() {
+        return manifest;
+    }
+
+    FormerVersion asFormerVersion(Predicate<TreeEntry> isAccurate) {
+        return new FormerVersion(index, blockHashes, identities, isAccurate);
+    }
+
+    Optional<Path> findUnchanged(TreeEntry.File file) {
+        try {
+            Path path = locate(file);
+            return check(file, path).verdict() == FileCheck.Verdict.UNCHANGED ? Optional.of(path) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {
+        return identities.matches(file.number(), identity);
+    }
+
+    byte[] blockHashes(BlockRun run) throws IOException {
+        return blockHashes.read(index.body().layout().offsetOf(run) / ChunkLayout.BLOCK_BYTES, run.blockCount());
+    }
+
+    /**
+     * Reads a range of the body, and returns the files in it that are missing or whose identity has changed. The bytes are
+     * certainly right only if there are none.
+     */
+    List<TreeEntry.File> read(ByteBuffer into, long bodyOffset) throws IOException {
+        List<TreeEntry.File> suspects = new ArrayList<>();
+        BodyRange.read(index, bodyOffset, into, (file, fileOffset, part) -> {
+            if (!readUnchanged(file, fileOffset, part)) suspects.add(file);
+        });
+        return suspects;
+    }
+
+    private boolean readUnchanged(TreeEntry.File file, long offset, ByteBuffer into) throws IOException {
+        try {
+            Path path = locate(file);
+            if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) return false; // opening a pipe would block
+            SteadyFile.readOnce(path, into, offset);
+            return check(file, path).verdict() == FileCheck.Verdict.UNCHANGED;
+        } catch (EOFException | FileSystemException e) {
+            return false;
+        }
+    }
+
+    /** Whether blocks that were read have the hashes of the tree. */
+    boolean matches(BlockRun run, ByteBuffer blocks) throws IOException {
+        byte[] hashes = new byte[run.blockCount() * Digest.BYTES];
+        try (BlockHasher hasher = BlockHasher.borrow()) {
+            hasher.hash(blocks, hashes, 0);
+        }
+        return Arrays.equals(hashes, blockHashes(run));
+    }
+
+    /**
+     * Whether a file still has its content. A file that was only touched is hashed, and its new identity is recorded.
+     *
+     * @param rejected identities under which files were found different, by file number; avoids hashing them again
+     */
+    boolean isIntact(TreeEntry.File file, Map<Integer, FileIdentity> rejected) throws InterruptedException {
+        try {
+            Path path = locate(file);
+            FileCheck check = check(file, path);
+            if (check.verdict() != FileCheck.Verdict.TOUCHED) return check.verdict() == FileCheck.Verdict.UNCHANGED;
+            FileIdentity identity = Objects.requireNonNull(check.identity());
+            if (identity.equals(rejected.get(file.number()))) return false;
+            if (FileCheck.rehash(path, file.content()).isEmpty()) {
+                rejected.put(file.number(), identity);
+                return false;
+            }
+            boolean isLinked = identities
+                    .get(file.number())
+                    .filter(recorded -> !recorded.hasChangeTime())
+                    .isPresent();
+            identities.put(file.number(), isLinked ? identity.withoutChangeTime() : identity);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private FileCheck check(TreeEntry.File file, Path path) throws IOException {
+        Optional<FileIdentity> recorded = identities.get(file.number());
+        return FileCheck.of(
+                path,
+                file.sizeBytes(),
+                now -> recorded.isPresent() && recorded.get().matches(now));
+    }
+
+    private Path locate(TreeEntry.File file) throws IOException {
+        Path path = BodyRange.locate(index, root, file);
+        return followsLinks ? path.toRealPath() : path;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (identities;
+                blockHashes) {
+            index.close();
+        }
+    }
+}

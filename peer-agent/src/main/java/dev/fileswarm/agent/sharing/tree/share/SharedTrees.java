@@ -1,0 +1,296 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.Notice;
+import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.swarm.library.FileCheck;
+import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.agent.swarm.library.Library;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The pushed and received trees, which the home stores and the {@link Library} serves. Thread-safe. */
+public final class SharedTrees implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(SharedTrees.class);
+
+    private final Path storeFolder;
+
+    private final Library library;
+    private final AgentLog notices;
+
+    public SharedTrees(Path storeFolder, Library library, AgentLog notices) {
+        this.storeFolder = storeFolder;
+        this.library = library;
+        this.notices = notices;
+    }
+
+    /** Serves the copies of earlier runs, and deletes the metadata of pushes and downloads that were cut short. */
+    public synchronized void restore() throws IOException {
+        for (CopyFolder copyFolder : CopyFolder.list(storeFolder)) {
+            if (copyFolder.hasRecord()) load(copyFolder).ifPresent(copy -> serve(copy, copyFolder));
+            else delete(copyFolder);
+        }
+        for (SharedTree tree : served()) {
+            if (isSuperseded(tree)) remove(tree);
+        }
+    }
+
+    /** An agent that ends just after an update has recorded the new version, but not yet deleted the former record. */
+    private boolean isSuperseded(SharedTree tree) throws IOException {
+        for (SharedTree other : served()) {
+            boolean isRival = other.copy().origin() == TreeCopy.Origin.DOWNLOADED
+                    && other.copy().replaces(tree.copy());
+            if (isRival && other.folder().savedAt().compareTo(tree.folder().savedAt()) > 0) return true;
+        }
+        return false;
+    }
+
+    /** Returns the words of {@code withdraw} that name no copy, for a home whose agent is not running. */
+    public static List<String> namingNoStoredTree(Path storeFolder, List<String> words) throws IOException {
+        List<TreeCopy> copies = StoredTrees.list(storeFolder);
+        return words.stream()
+                .filter(word -> copies.stream().noneMatch(copy -> copy.isNamedBy(word)))
+                .toList();
+    }
+
+    private static Optional<TreeCopy> load(CopyFolder copyFolder) {
+        try {
+            return Optional.of(copyFolder.load());
+        } catch (IOException e) {
+            log.warn("the tree in {} is not served: {}", copyFolder.path(), e.toString());
+            return Optional.empty();
+        }
+    }
+
+    /** Creates the folder for a copy that is about to be added. The caller deletes it if that fails. */
+    CopyFolder createFolder(boolean isPrivate) throws IOException {
+        return CopyFolder.create(storeFolder, isPrivate);
+    }
+
+    /** Stores and serves a copy whose folder is complete, in place of the copies that it makes obsolete. */
+    void add(TreeCopy copy, CopyFolder copyFolder) throws IOException {
+        copyFolder.sync();
+        List<SharedTree> obsolete;
+        synchronized (this) {
+            obsolete = served().stream()
+                    .filter(other -> copy.replaces(other.copy()))
+                    .toList();
+            copyFolder.save(copy);
+            SharedTree tree = new SharedTree(copy, copyFolder, this::heldChanged);
+            tree.postponeFirstCheck();
+            tree.holds().forEach(library::serve);
+        }
+        obsolete.forEach(this::remove);
+    }
+
+    /** The metadata of the newest copy at a path, from which a push can reuse hashes. */
+    Optional<TreeMetadata> metadataAt(Path path) {
+        return served().stream()
+                .filter(tree -> tree.copy().path().equals(path.toString())
+                        && tree.copy().heldChunks() == null)
+                .max(Comparator.comparingLong(tree -> tree.copy().version()))
+                .map(tree -> tree.folder().metadata());
+    }
+
+    /** The copies in the order in which they were added. */
+    private List<SharedTree> served() {
+        return library.sources(Hold.Reason.TREE, SharedTree.class);
+    }
+
+    /** Whether all of the tree is served from this path. */
+    boolean isServed(String treeId, Path path) {
+        return served().stream()
+                .anyMatch(tree -> tree.copy().tree().equals(treeId)
+                        && tree.root().equals(path)
+                        && tree.held().isComplete());
+    }
+
+    /** Forgets the copies that were downloaded to a path. */
+    void forgetDownloadsAt(Path path) {
+        for (SharedTree tree : served()) {
+            if (tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
+                    && tree.root().equals(path)) remove(tree);
+        }
+    }
+
+    /** Whether a word of {@code withdraw} names a copy. */
+    public boolean has(String word) {
+        return served().stream().anyMatch(tree -> tree.copy().isNamedBy(word));
+    }
+
+    /**
+     * Stops serving the copies that the words name. Pushed and downloaded files are not touched. A snapshot is deleted, and
+     * may be the last copy of its version, so a path or a bare name leaves it alone.
+     */
+    public List<Share> withdraw(List<String> words) {
+        List<Share> withdrawn = new ArrayList<>();
+        for (SharedTree tree : served()) {
+            TreeCopy copy = tree.copy();
+            Predicate<String> names =
+                    copy.origin() == TreeCopy.Origin.SNAPSHOT ? copy::isNamedExactlyBy : copy::isNamedBy;
+            if (words.stream().noneMatch(names)) continue;
+            remove(tree);
+            withdrawn.add(shareOf(tree));
+        }
+        return withdrawn;
+    }
+
+    /** Returns the copies in which a changed file has been noticed. */
+    public List<Share> changed() {
+        return served().stream()
+                .filter(tree -> tree.changedFile().isPresent())
+                .map(SharedTrees::shareOf)
+                .toList();
+    }
+
+    private static Share shareOf(SharedTree tree) {
+        TreeCopy copy = tree.copy();
+        ContentId body = tree.content();
+        return new Share(
+                copy.reference(), copy.body(), body.sizeBytes(), body.layout().chunkCount(), copy.path());
+    }
+
+    /** Fails if the words name a snapshot, which {@link #withdraw} has left alone. */
+    public void requireNoSnapshot(List<String> words) throws AgentException {
+        for (SharedTree tree : served()) {
+            TreeCopy copy = tree.copy();
+            if (words.stream().noneMatch(copy::isNamedBy)) continue;
+            throw new AgentException(
+                    ErrorCode.BAD_REFERENCE,
+                    copy.reference() + " is served from a snapshot, which withdrawing deletes",
+                    "to confirm, name it as " + copy.reference() + ", or all its versions as " + copy.artifact());
+        }
+    }
+
+    /** Says what has happened to the files from which a version was pushed; empty if they are intact, or if it was not. */
+    public Optional<String> changeSincePush(String reference) {
+        return served().stream()
+                .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED
+                        && tree.copy().isNamedExactlyBy(reference))
+                .flatMap(tree -> tree.copy().missingSinceMillis() != 0
+                        ? Stream.of(tree.root() + " has disappeared")
+                        : tree.changedFile().map(file -> file + " in " + tree.root() + " has changed").stream())
+                .findFirst();
+    }
+
+    public int countPushed() {
+        return (int) served().stream()
+                .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED)
+                .count();
+    }
+
+    /** The name under which notices mention the index or the body of a tree. */
+    public Optional<String> nameOf(ContentId content) {
+        for (SharedTree tree : served()) {
+            if (tree.content().equals(content)) return Optional.of(tree.copy().reference());
+            if (tree.metadata().stream().anyMatch(source -> source.content().equals(content)))
+                return Optional.of("the index of " + tree.copy().reference());
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Looks for changed, missing and restored files. Call it periodically from a thread that may block.
+     *
+     * @param evenIfNotDue whether to check the files of a large tree too, which is otherwise done rarely
+     */
+    public void recheck(boolean evenIfNotDue) {
+        for (SharedTree tree : served()) {
+            try {
+                if (trackPresence(tree)) tree.maintain(evenIfNotDue);
+            } catch (IOException | UncheckedIOException e) {
+                log.warn("cannot check {}: {}", tree.copy().reference(), e.toString());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+    }
+
+    /** Records that the root of a copy has gone or come back. Returns whether it is there as before. */
+    private boolean trackPresence(SharedTree tree) throws IOException {
+        TreeCopy copy = tree.copy();
+        boolean isPresent = Files.exists(tree.root());
+        long nowMillis = System.currentTimeMillis();
+        if (copy.missingSinceMillis() == 0) {
+            if (isPresent) return true;
+            replace(tree, copy.missingSince(nowMillis));
+            tellPublisher(copy, "is gone from the disk (shared again if it comes back)", /* partly= */ false);
+        } else if (isPresent) {
+            replace(tree, copy.missingSince(0));
+        } else if (nowMillis - copy.missingSinceMillis() > FileCheck.KEEP_MISSING.toMillis()) {
+            remove(tree);
+        }
+        return false;
+    }
+
+    private synchronized void replace(SharedTree tree, TreeCopy changed) throws IOException {
+        if (!served().contains(tree)) return;
+        tree.folder().save(changed);
+        stopServing(tree);
+        serve(changed, tree.folder());
+    }
+
+    private void remove(SharedTree tree) {
+        synchronized (this) {
+            if (!served().contains(tree)) return;
+
+            stopServing(tree);
+        }
+        delete(tree.folder());
+    }
+
+    /** A folder that cannot be deleted now is tried again at the next start. */
+    static void delete(CopyFolder copyFolder) {
+        try {
+            copyFolder.delete();
+        } catch (IOException e) {
+            log.warn("cannot delete {}: {}", copyFolder.path(), e.toString());
+        }
+    }
+
+    private void serve(TreeCopy copy, CopyFolder copyFolder) {
+        new SharedTree(copy, copyFolder, this::heldChanged).holds().forEach(library::serve);
+    }
+
+    private void stopServing(SharedTree tree) {
+        tree.holds().forEach(library::withdraw);
+        tree.close();
+    }
+
+    private void heldChanged(SharedTree tree, @Nullable String changedPath) {
+        library.announce(tree.content());
+        if (changedPath == null) return;
+        tellPublisher(
+                tree.copy(),
+                "has changed at " + changedPath
+                        + " (only its unchanged parts are served; push it again to share it as it is now)",
+                /* partly= */ true);
+    }
+
+    /** Receivers may edit and delete their copies freely, so only the publisher is told. */
+    private void tellPublisher(TreeCopy copy, String why, boolean partly) {
+        if (copy.origin() == TreeCopy.Origin.DOWNLOADED) log.info("{} in {} {}", copy.reference(), copy.path(), why);
+        else notices.tell(new Notice.Unshared(copy.reference(), copy.path(), copy.body(), why, partly));
+    }
+
+    @Override
+    public void close() {
+        served().forEach(SharedTree::close);
+    }
+}

@@ -1,0 +1,46 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+
+/** Tells a publisher that overwrites its weights that deltas need the previous version. */
+final class SnapshotAdvice {
+    /** Other large files mostly keep whole pieces, which receivers reuse without a delta. */
+    private static final List<String> WEIGHTS =
+            List.of(".safetensors", ".gguf", ".pt", ".pth", ".ckpt", ".onnx", "model.bin");
+
+    private SnapshotAdvice() {}
+
+    /** The advice for a push without a snapshot, given the previous push of the same path. */
+    static Optional<String> of(TreeMetadata previous, TreeMetadata next) {
+        try (TreeIndex before = TreeIndex.open(previous.index());
+                TreeIndex after = TreeIndex.open(next.index())) {
+            return StreamSupport.stream(
+                            EntryPair.of(before.largeFiles(), after.largeFiles())
+                                    .spliterator(),
+                            false)
+                    .filter(SnapshotAdvice::isOverwrittenWeights)
+                    .findFirst()
+                    .map(
+                            pair -> TreePaths.quote(pair.any().path())
+                                    + " was overwritten; with --snapshot, the update after this one would send only the bits that changed");
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.empty(); // the previous version was withdrawn meanwhile
+        }
+    }
+
+    private static boolean isOverwrittenWeights(EntryPair pair) {
+        return pair.former() instanceof TreeEntry.File former
+                && pair.next() instanceof TreeEntry.File next
+                && !next.content().equals(former.content())
+                && WEIGHTS.stream().anyMatch(next.path()::endsWith);
+    }
+}

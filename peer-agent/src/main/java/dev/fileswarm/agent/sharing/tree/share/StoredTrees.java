@@ -1,0 +1,49 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the records of the tree copies in a store. They are written atomically, so an agent may be running. */
+public final class StoredTrees {
+    private static final Logger log = LoggerFactory.getLogger(StoredTrees.class);
+
+    private StoredTrees() {}
+
+    /** Returns every copy whose record can be read. */
+    public static List<TreeCopy> list(Path storeFolder) throws IOException {
+        return recorded(storeFolder).stream().flatMap(StoredTrees::load).toList();
+    }
+
+    /** Returns the folders of an artifact's snapshots, by version number. */
+    public static NavigableMap<Long, Path> snapshots(Path storeFolder, String artifact) throws IOException {
+        NavigableMap<Long, Path> snapshots = new TreeMap<>();
+        for (CopyFolder folder : recorded(storeFolder)) {
+            load(folder)
+                    .filter(copy -> copy.artifact().equals(artifact) && Files.isDirectory(folder.snapshot()))
+                    .forEach(copy -> snapshots.put(copy.version(), folder.snapshot()));
+        }
+        return snapshots;
+    }
+
+    private static List<CopyFolder> recorded(Path storeFolder) throws IOException {
+        return CopyFolder.list(storeFolder).stream()
+                .filter(CopyFolder::hasRecord)
+                .toList();
+    }
+
+    private static Stream<TreeCopy> load(CopyFolder folder) {
+        try {
+            return Stream.of(folder.load());
+        } catch (IOException e) {
+            log.debug("skipping {}: {}", folder.path(), e.toString());
+            return Stream.empty();
+        }
+    }
+}

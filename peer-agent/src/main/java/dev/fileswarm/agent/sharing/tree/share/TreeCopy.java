@@ -1,0 +1,147 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.TreeRequest;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy of a tree on this machine, as its {@link CopyFolder} stores it.
+ *
+ * @param artifact {@code OWNER/NAME}
+ * @param tree the tree id
+ * @param body the content id of the body
+ * @param cuts the content id of the cut list; null if this copy has none
+ * @param path the absolute path that was pushed or downloaded to
+ * @param include with {@code exclude}, the patterns of a partial download
+ * @param heldChunks the chunks of the body that a partial download can serve, in hex; null for all
+ * @param followsLinks whether the paths of the tree lead through symbolic links
+ * @param missingSinceMillis when the path was found missing, since 1970; 0 while it exists
+ * @param scopeId null for a public version
+ */
+public record TreeCopy(
+        Origin origin,
+        String artifact,
+        long version,
+        String tree,
+        String body,
+        @Nullable String cuts,
+        String path,
+        List<String> include,
+        List<String> exclude,
+        @Nullable String heldChunks,
+        boolean followsLinks,
+        long missingSinceMillis,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scopeId) {
+
+    /** Where the copy came from. */
+    public enum Origin {
+        PUSHED,
+        /** Pushed, and served from a copy in the home. */
+        SNAPSHOT,
+        DOWNLOADED
+    }
+
+    static TreeCopy pushed(ArtifactVersion version, @Nullable ContentId cuts, Path path, PushRequest request) {
+        return new TreeCopy(
+                request.snapshot() ? Origin.SNAPSHOT : Origin.PUSHED,
+                version.owner() + "/" + version.name(),
+                version.number(),
+                version.tree(),
+                version.body(),
+                cuts == null ? null : cuts.toString(),
+                path.toString(),
+                List.of(),
+                List.of(),
+                null,
+                !request.snapshot() && request.links() == LinkPolicy.FOLLOW,
+                0,
+                version.scope().toStored());
+    }
+
+    static TreeCopy downloaded(TreeRequest request, ContentId body, boolean hasCuts, Path path, ChunkSet held) {
+        return new TreeCopy(
+                Origin.DOWNLOADED,
+                request.artifact(),
+                request.version(),
+                request.id(),
+                body.toString(),
+                hasCuts ? request.cuts() : null,
+                path.toString(),
+                request.include(),
+                request.exclude(),
+                held.isComplete() ? null : HexFormat.of().formatHex(held.toMap()),
+                false,
+                0,
+                request.scopeId());
+    }
+
+    TreeCopy missingSince(long millis) {
+        return new TreeCopy(
+                origin,
+                artifact,
+                version,
+                tree,
+                body,
+                cuts,
+                path,
+                include,
+                exclude,
+                heldChunks,
+                followsLinks,
+                millis,
+                scopeId);
+    }
+
+    public Scope scope() {
+        return Scope.ofStored(scopeId);
+    }
+
+    /** Such as {@code anna/model:v7}. */
+    String reference() {
+        return artifact + ":v" + version;
+    }
+
+    /** The chunks that can be served while no file has changed. */
+    ChunkSet chunks() {
+        int count = ContentId.parse(body).layout().chunkCount();
+        return heldChunks == null
+                ? ChunkSet.all(count)
+                : ChunkSet.fromMap(count, HexFormat.of().parseHex(heldChunks));
+    }
+
+    /** Whether adding this copy makes the other one obsolete. Snapshots of earlier versions stay. */
+    boolean replaces(TreeCopy other) {
+        if (!path.equals(other.path)) return false;
+        if (origin == Origin.DOWNLOADED) {
+            boolean isWhole = include.isEmpty() && exclude.isEmpty();
+            boolean isSamePart = include.equals(other.include) && exclude.equals(other.exclude);
+            return other.origin == Origin.DOWNLOADED && (isWhole || isSamePart || !tree.equals(other.tree));
+        }
+        if (other.origin == Origin.SNAPSHOT)
+            return origin == Origin.SNAPSHOT && reference().equals(other.reference());
+        return artifact.equals(other.artifact);
+    }
+
+    /** Whether a word of {@code withdraw} names this copy: exactly, by a path above it, or by the artifact's bare name. */
+    boolean isNamedBy(String word) {
+        if (word.startsWith("/")) return Path.of(path).startsWith(word);
+        return isNamedExactlyBy(word) || artifact.endsWith("/" + word);
+    }
+
+    /** Whether the word is the tree id, {@code OWNER/NAME}, or a reference with the version. */
+    boolean isNamedExactlyBy(String word) {
+        return word.equals(tree)
+                || word.equals(artifact)
+                || word.equals(reference())
+                || reference().endsWith("/" + word);
+    }
+}

@@ -1,0 +1,196 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.LeftFile;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.ScanResult;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.content.tree.scan.Snapshots;
+import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.agent.content.tree.staging.DiskSync;
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.HashingEvents;
+import dev.fileswarm.agent.service.PublishedVersion;
+import dev.fileswarm.agent.service.PushReport;
+import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.ShrinkGuard;
+import dev.fileswarm.agent.service.TreeProblems;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.swarm.serve.OwnFiles;
+import dev.fileswarm.agent.swarm.tree.reuse.CutListWriter;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Pushes a folder or a file: scans it, publishes the version, and serves it. Thread-safe. */
+public final class TreePublisher {
+    private final SharedTrees trees;
+    private final Artifacts artifacts;
+    private final ShrinkGuard shrinkGuard;
+
+    public TreePublisher(SharedTrees trees, Artifacts artifacts, ShrinkGuard shrinkGuard) {
+        this.trees = trees;
+        this.artifacts = artifacts;
+        this.shrinkGuard = shrinkGuard;
+    }
+
+    /** The options with which a push scans its source; dry runs and {@code verify} use them too. */
+    public static ScanOptions scanOptions(List<String> exclude, LinkPolicy links) throws AgentException {
+        try {
+            return ScanOptions.DEFAULT
+                    .withExcludes(exclude)
+                    .withLinks(links)
+                    .withOwnFiles(path -> OwnFiles.isOne(path) || LeftFile.isUnfinished(path));
+        } catch (IllegalArgumentException e) {
+            throw TreeProblems.badPattern(e);
+        }
+    }
+
+    public PushReport push(PushRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        PushTarget target = parseTarget(request.name()).withStrategy(request.strategy());
+        ScanOptions options = scanOptions(request.exclude(), request.links()).withRehash(request.rehash());
+        Path source = resolveSource(Path.of(request.path()));
+        artifacts.requireWritable(target);
+        Optional<String> salt = artifacts.readers().saltForPush(target.reference());
+        CopyFolder folder = trees.createFolder(salt.isPresent());
+        boolean isAdded = false;
+        try {
+            HashProgress progress = new HashingEvents(target.name().value(), listener);
+            TreeMetadata previous = trees.metadataAt(source).orElse(null);
+            ScanResult scan = TreeScanner.scan(source, options, folder.metadata(), previous, progress);
+            ScanSummary summary = scan.summary();
+            String warning = shrinkGuard.check(request, summary);
+            ContentId cuts = writeCutList(source, folder, request.rehash() ? null : previous, progress);
+            try (BlockHashFile blockHashes =
+                    BlockHashFile.openReadOnly(folder.metadata().blockHashes())) {
+                folder.writeManifest(blockHashes.manifest(scan.body()));
+            }
+            boolean isMoved = request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
+            if (request.snapshot() && !isMoved) takeSnapshot(source, folder);
+            Map<String, String> attributes = new HashMap<>(request.attributes());
+            salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));
+            if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
+            Optional<String> advice = request.snapshot() || previous == null || cuts == null
+                    ? Optional.empty()
+                    : SnapshotAdvice.of(previous, folder.metadata());
+            folder.sync(); // now, because subscribers look for a source as soon as the tag moves
+            PublishedVersion published = artifacts.publish(
+                    target,
+                    scan.id().toString(),
+                    scan.body(),
+                    summary.totalFileBytes(),
+                    summary.fileCount(),
+                    request.message(),
+                    attributes);
+            // Moved only now, because a failed push deletes its snapshot.
+            if (isMoved) moveToSnapshot(source, folder);
+            trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
+            isAdded = true;
+            advice.map(AgentEvent.Note::new).ifPresent(listener::on);
+            Path servedFrom = request.snapshot() ? folder.snapshot() : source;
+            return new PushReport(
+                    published.version(),
+                    published.created(),
+                    published.moved(),
+                    published.counter(),
+                    scan.bytesRead(),
+                    summary,
+                    servedFrom.toString(),
+                    warning);
+        } catch (ScanException e) {
+            throw TreeProblems.of(e);
+        } finally {
+            if (!isAdded) SharedTrees.delete(folder);
+        }
+    }
+
+    /** Removes a version or an artifact as {@link Artifacts#remove} does, and stops serving it. Returns its reference. */
+    public String remove(Reference reference, boolean untag) throws AgentException {
+        String removed = artifacts.remove(reference, untag).toString();
+        trees.withdraw(List.of(removed));
+        return removed;
+    }
+
+    private static @Nullable ContentId writeCutList(
+            Path source, CopyFolder folder, @Nullable TreeMetadata previous, HashProgress progress)
+            throws IOException, InterruptedException {
+        try {
+            return CutListWriter.write(source, folder.metadata(), previous, progress)
+                    .orElse(null);
+        } catch (EOFException | NoSuchFileException e) {
+            throw ScanException.changed(source);
+        }
+    }
+
+    private static PushTarget parseTarget(String name) throws AgentException {
+        return UserInput.parse(
+                () -> PushTarget.parse(name), ErrorCode.BAD_REFERENCE, "give another name: fileswarm push PATH NAME");
+    }
+
+    private static Path resolveSource(Path path) throws AgentException, IOException {
+        if (!Files.exists(path)) {
+            throw new AgentException(ErrorCode.FILE_NOT_FOUND, "no such file or folder: " + path, "check the path");
+        }
+        Path source = path.toRealPath();
+        if (OwnFiles.hold(source)) {
+            throw new AgentException(
+                    ErrorCode.FILE_REFUSED,
+                    source + " belongs to Fileswarm itself and may hold keys",
+                    "name another file or folder");
+        }
+        return source;
+    }
+
+    /** Renames a folder into the home. The files in it keep their identities. */
+    private static void moveToSnapshot(Path source, CopyFolder folder) throws IOException, InterruptedException {
+        try (TreeIndex index = TreeIndex.open(folder.metadata().index())) {
+            DiskSync.sync(source, index, PathFilter.ALL);
+            Files.copy(folder.metadata().identities(), folder.snapshotIdentities());
+            Files.move(source, folder.snapshot(), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw StoreException.of(e, "move the snapshot to", folder.path());
+        }
+    }
+
+    /** Copies the source into the home. */
+    private static void takeSnapshot(Path source, CopyFolder folder) throws IOException, InterruptedException {
+        TreeMetadata metadata = folder.metadata();
+
+        try (TreeIndex index = TreeIndex.open(metadata.index());
+                FileIdentityTable scanned = FileIdentityTable.openReadOnly(metadata.identities());
+                FileIdentityTable copied = FileIdentityTable.open(folder.snapshotIdentities())) {
+            Snapshots.copy(index, source, folder.snapshot(), scanned, copied);
+            DiskSync.sync(folder.snapshot(), index, PathFilter.ALL);
+        } catch (ScanException e) {
+            throw e;
+        } catch (IOException e) {
+            throw StoreException.of(e, "write the snapshot in", folder.path());
+        }
+    }
+}

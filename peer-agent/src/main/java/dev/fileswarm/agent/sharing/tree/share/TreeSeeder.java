@@ -1,0 +1,170 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.Placement;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.staging.BlockHashRepair;
+import dev.fileswarm.agent.service.TreeRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Adds downloaded trees to the {@link SharedTrees}, so that this peer keeps serving them. Thread-safe. */
+public final class TreeSeeder {
+    private static final Logger log = LoggerFactory.getLogger(TreeSeeder.class);
+
+    private final SharedTrees trees;
+
+    public TreeSeeder(SharedTrees trees) {
+        this.trees = trees;
+    }
+
+    /**
+     * A tree that is at its target, with its validated index.
+     *
+     * @param cutList where the verified cut list is if it could be fetched; null if the version has none
+     * @param present selects the files that the target has as the tree has them
+     */
+    public record Arrival(
+            TreeRequest request,
+            Path target,
+            TreeIndex index,
+            Path indexFile,
+            @Nullable Path cutList,
+            PathFilter present) {}
+
+    /** Fills the block hashes and identities of a new copy, and returns the manifest of its body. */
+    private interface HashSource {
+        Manifest fill(TreeMetadata into) throws IOException, InterruptedException;
+    }
+
+    /** Stops serving a copy that was deleted from the target, which would claim chunks that the new download has yet to fetch. */
+    public void forgetDeleted(Path target) {
+        if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) forget(target);
+    }
+
+    /** Stops serving the copy that was downloaded to the target. */
+    public void forget(Path target) {
+        Path parent = target.getParent();
+        if (parent != null) trees.forgetDownloadsAt(realPath(parent).resolve(target.getFileName()));
+    }
+
+    /** Serves a tree that has just been downloaded, without hashing it again. */
+    public void seed(Arrival arrival, TreeMetadata staged, Manifest manifest) throws InterruptedException {
+        add(arrival, into -> {
+            Files.copy(staged.blockHashes(), into.blockHashes());
+            Files.copy(staged.identities(), into.identities());
+            return manifest;
+        });
+    }
+
+    /** Serves an existing folder that equals the whole tree. Its blocks are hashed, unless it is served already. */
+    public void adopt(Arrival arrival, HashProgress progress) throws InterruptedException {
+        if (trees.isServed(arrival.request().id(), realPath(arrival.target()))) return;
+        ContentId body = arrival.index().body();
+        add(arrival, into -> {
+            recordIdentities(arrival, into); // before hashing, so that a later change is noticed
+            try (BlockHashFile hashes = BlockHashFile.open(into.blockHashes())) {
+                ChunkSet all = ChunkSet.all(body.layout().chunkCount());
+                BlockHashRepair.compute(
+                        hashes, body, all, (buffer, offset) -> readBody(arrival, buffer, offset), progress);
+                return hashes.manifest(body);
+            }
+        });
+    }
+
+    /** The download has succeeded at this point, so a failure to seed, as with a full home, is only logged. */
+    private void add(Arrival arrival, HashSource hashes) throws InterruptedException {
+        CopyFolder folder = null;
+        try {
+            folder = trees.createFolder(arrival.request().scope().isPrivate());
+            TreeMetadata metadata = folder.metadata();
+            linkOrCopy(arrival.indexFile(), metadata.index());
+            Path cutList = arrival.cutList();
+            if (cutList != null && Files.exists(cutList)) linkOrCopy(cutList, metadata.cuts());
+            ChunkSet held = servableChunks(arrival);
+            folder.writeManifest(hashes.fill(metadata));
+            if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
+            trees.add(
+                    TreeCopy.downloaded(
+                            arrival.request(),
+                            arrival.index().body(),
+                            Files.exists(metadata.cuts()),
+                            realPath(arrival.target()),
+                            held),
+                    folder);
+            folder = null;
+        } catch (IOException | UncheckedIOException e) {
+            log.warn("{} is not served to other peers: {}", arrival.target(), e.toString());
+        } finally {
+            if (folder != null) SharedTrees.delete(folder);
+        }
+    }
+
+    /** The chunks that lie wholly within the selected files. */
+    private static ChunkSet servableChunks(Arrival arrival) {
+        TreeIndex index = arrival.index();
+        PathFilter filter = arrival.present();
+        ChunkSet held = filter.chunksOf(index);
+        if (filter.selectsAll()) return held;
+        for (TreeEntry.File file : index.files()) {
+            if (!filter.selects(file)) BodyRange.chunksOf(index.body(), file).forEach(held::remove);
+        }
+        return held;
+    }
+
+    private static void dropChangeTimes(TreeIndex index, TreeMetadata metadata) throws IOException {
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata.identities())) {
+            for (int number = 0; number < index.fileCount(); number++) {
+                Optional<FileIdentity> identity = identities.get(number);
+                if (identity.isPresent()) identities.put(number, identity.get().withoutChangeTime());
+            }
+        }
+    }
+
+    private static void recordIdentities(Arrival arrival, TreeMetadata metadata) throws IOException {
+        try (FileIdentityTable identities = FileIdentityTable.open(metadata.identities())) {
+            for (TreeEntry.File file : arrival.index().files()) {
+                Path path = BodyRange.locate(arrival.index(), arrival.target(), file);
+                identities.put(file.number(), FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS));
+            }
+        }
+    }
+
+    private static void readBody(Arrival arrival, ByteBuffer into, long offset) throws IOException {
+        BodyRange.read(arrival.index(), offset, into, (file, fileOffset, part) -> {
+            SteadyFile.readOnce(BodyRange.locate(arrival.index(), arrival.target(), file), part, fileOffset);
+        });
+    }
+
+    private static void linkOrCopy(Path from, Path to) throws IOException {
+        if (!Placement.tryLink(to, from)) Files.copy(from, to);
+    }
+
+    /** Copies are recorded by their real path, as pushed folders are. */
+    private static Path realPath(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            return path;
+        }
+    }
+}

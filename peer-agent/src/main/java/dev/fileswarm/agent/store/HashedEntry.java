@@ -1,8 +1,0 @@
-package dev.fileswarm.agent.store;
-
-import dev.fileswarm.agent.model.Manifest;
-import org.jspecify.annotations.NullMarked;
-
-/** A file that is ready to be shared: its catalogue entry and the manifest of its content. */
-@NullMarked
-public record HashedEntry(SharedEntry entry, Manifest manifest) {}

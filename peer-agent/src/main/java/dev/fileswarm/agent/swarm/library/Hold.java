@@ -1,0 +1,31 @@
+package dev.fileswarm.agent.swarm.library;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.peer.transfer.ContentSource;
+
+/** A source of verified bytes of one content, the reason why the agent has it, and who may read it. */
+public record Hold(ContentSource source, Reason reason, Scope scope) {
+    /** Why the agent holds a content. */
+    public enum Reason {
+        /** A whole file that was offered or downloaded. */
+        FILE,
+        /** The body of a pushed or received tree. */
+        TREE,
+        /** The index or the cut list of a tree. */
+        METADATA,
+        /** An unfinished download. */
+        DOWNLOAD,
+        /** Chunks in the gateway's cache. */
+        CACHE
+    }
+
+    public static Hold of(PartFile unfinished) {
+        return new Hold(new PartFileSource(unfinished), Reason.DOWNLOAD, unfinished.scope());
+    }
+
+    public ContentId content() {
+        return source.content();
+    }
+}

@@ -1,0 +1,171 @@
+package dev.fileswarm.agent.swarm.library;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.peer.transfer.ContentSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * Maps each content to its {@link Hold}s, and announces what they hold together. Thread-safe. The lock of the table is never held
+ * during a call to a source, so a source may call {@link #add} and {@link #remove} under its own lock.
+ */
+public final class Library {
+    /** Tells the tracker and the connected peers what is held. */
+    public interface Announcements {
+        /** These chunks are held, and peers have not been told of each. */
+        void held(ContentId content, ChunkSet chunks);
+
+        /** These chunks are held, and peers know that from {@link #verified}. */
+        void progressed(ContentId content, ChunkSet chunks);
+
+        void verified(ContentId content, Scope scope, ChunkIndex chunk);
+
+        void gone(ContentId content);
+    }
+
+    /** Lasts until it is closed. */
+    public interface Registration extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private final Announcements announcements;
+
+    /** Keeps an older state from being announced after a newer one. */
+    private final Object announcing = new Object();
+
+    @GuardedBy("this")
+    private final Map<ContentId, Set<Hold>> byContent = new HashMap<>();
+
+    @GuardedBy("this")
+    private final Map<Hold.Reason, Set<Hold>> byReason = new HashMap<>();
+
+    private final Map<Runnable, ContentId> watchers = new ConcurrentHashMap<>();
+
+    public Library(Announcements announcements) {
+        this.announcements = announcements;
+    }
+
+    /** Adds a hold without announcing it. */
+    public synchronized void add(Hold hold) {
+        byContent.computeIfAbsent(hold.content(), _ -> new LinkedHashSet<>()).add(hold);
+        byReason.computeIfAbsent(hold.reason(), _ -> new LinkedHashSet<>()).add(hold);
+    }
+
+    /** Removes a hold without announcing that. */
+    public synchronized void remove(Hold hold) {
+        removeFrom(byContent, hold.content(), hold);
+        removeFrom(byReason, hold.reason(), hold);
+    }
+
+    private static <K> void removeFrom(Map<K, Set<Hold>> table, K key, Hold hold) {
+        Set<Hold> holds = table.get(key);
+        if (holds != null && holds.remove(hold) && holds.isEmpty()) table.remove(key);
+    }
+
+    /** Adds and announces a hold, which closing the result withdraws. */
+    public Registration serve(Hold hold) {
+        add(hold);
+        announce(hold.content());
+        return () -> withdraw(hold);
+    }
+
+    /** Removes a hold, and announces what is left of its content. */
+    public void withdraw(Hold hold) {
+        remove(hold);
+        announce(hold.content());
+    }
+
+    /** Returns what a reader in the scope may read: a whole file if there is one, and otherwise all such holds as one source. */
+    public Optional<ContentSource> find(ContentId content, Scope scope) {
+        return combine(content, held -> held.supplies(scope));
+    }
+
+    private synchronized Optional<ContentSource> combine(ContentId content, Predicate<Scope> isIncluded) {
+        List<ContentSource> sources = new ArrayList<>();
+        for (Hold hold : byContent.getOrDefault(content, Set.of())) {
+            if (!isIncluded.test(hold.scope())) continue;
+            if (hold.reason() == Hold.Reason.FILE) return Optional.of(hold.source());
+            sources.add(hold.source());
+        }
+        return sources.size() > 1
+                ? Optional.of(new CombinedSource(sources))
+                : sources.stream().findFirst();
+    }
+
+    /** Returns the chunks that all holds have together. */
+    public ChunkSet held(ContentId content) {
+        return chunksOf(content, combine(content, _ -> true));
+    }
+
+    /** Returns the chunks that a reader in the content's scope may read. */
+    public ChunkSet held(ScopedContent content) {
+        return chunksOf(content.id(), find(content.id(), content.scope()));
+    }
+
+    private static ChunkSet chunksOf(ContentId content, Optional<ContentSource> source) {
+        return source.map(ContentSource::held)
+                .orElseGet(() -> ChunkSet.none(content.layout().chunkCount()));
+    }
+
+    /** Returns the holds of a content in the order in which they were added. */
+    public synchronized List<Hold> holds(ContentId content) {
+        return List.copyOf(byContent.getOrDefault(content, Set.of()));
+    }
+
+    /** Returns the sources that are held for a reason, in the order in which they were added. */
+    public synchronized <S extends ContentSource> List<S> sources(Hold.Reason reason, Class<S> type) {
+        return byReason.getOrDefault(reason, Set.of()).stream()
+                .map(hold -> type.cast(hold.source()))
+                .toList();
+    }
+
+    /** Announces which chunks of a content are held. An empty content is announced only as a file. */
+    public void announce(ContentId content) {
+        synchronized (announcing) {
+            ChunkSet held = held(content);
+            if (!held.isEmpty() || holds(content).stream().anyMatch(hold -> hold.reason() == Hold.Reason.FILE))
+                announcements.held(content, held);
+            else announcements.gone(content);
+        }
+        tellWatchers(content);
+    }
+
+    /** Announces how far a download is, together with the other holds of its content. */
+    public void announceProgress(ContentId content, ChunkSet downloaded) {
+        ChunkSet held = downloaded.copy();
+        held.addAll(held(content));
+        announcements.progressed(content, held);
+    }
+
+    /** Announces one chunk that a download has verified. Does not block. */
+    public void verified(ContentId content, Scope scope, ChunkIndex chunk) {
+        announcements.verified(content, scope, chunk);
+        tellWatchers(content);
+    }
+
+    /** Runs an action, which must not block, whenever the held chunks of a content may have changed. */
+    public Registration watch(ContentId content, Runnable onChange) {
+        watchers.put(onChange, content);
+        return () -> watchers.remove(onChange);
+    }
+
+    /** Tells the watchers of a content that a hold has become readable, which is no news to other machines. */
+    public void tellWatchers(ContentId content) {
+        watchers.forEach((watcher, watched) -> {
+            if (watched.equals(content)) watcher.run();
+        });
+    }
+}

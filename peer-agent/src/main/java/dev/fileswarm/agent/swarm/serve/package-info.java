@@ -1,0 +1,6 @@
+/**
+ * Offered and downloaded files as holds of the library, and the watching of shared folders.
+ *
+ * <p>Knows no socket and no tracker.
+ */
+package dev.fileswarm.agent.swarm.serve;

@@ -1,0 +1,179 @@
+package dev.fileswarm.agent.swarm.tree.reuse;
+
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.peer.delta.Alignment;
+import dev.fileswarm.agent.peer.delta.BaseContent;
+import dev.fileswarm.agent.peer.delta.LocalBase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Finds out which bytes of a base resemble which bytes of a wanted content. Files are paired by path. Within a pair, bytes are
+ * aligned by tensor, by the pieces that the files share, or else by offset. A wrong guess only makes deltas larger.
+ */
+public final class Aligner {
+    /** For removed files and for tensors. Those beyond it are not aligned. */
+    private static final int MAX_REMEMBERED = 100_000;
+
+    /** In place of a path's hash, for a tensor that has moved to another shard. */
+    private static final int ANY_FILE = 0;
+
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+
+    private final BaseContent base;
+    private final Iterable<EntryPair> pairs;
+    private final ChangedFiles pieces;
+    private final Function<TreeEntry.File, Optional<Path>> basePaths;
+
+    /** By {@link #keyOf}, so that {@code step-200/model} finds {@code step-100/model}. */
+    private final Map<Integer, TreeEntry.File> removed = new HashMap<>();
+
+    /** Safetensors files whose tensors have moved, or may have moved to other shards. */
+    private final List<TreeEntry.File> formerWeights = new ArrayList<>();
+
+    private final List<TreeEntry.File> nextWeights = new ArrayList<>();
+
+    /** Made of hashes, since names are untrusted and may be long. */
+    private record TensorKey(int pathHash, int nameHash) {}
+
+    private Aligner(
+            BaseContent base,
+            Iterable<EntryPair> pairs,
+            ChangedFiles pieces,
+            Function<TreeEntry.File, Optional<Path>> basePaths) {
+        this.base = base;
+        this.pairs = pairs;
+        this.pieces = pieces;
+        this.basePaths = basePaths;
+        for (EntryPair pair : pairs) {
+            if (pair.next() == null && pair.former() instanceof TreeEntry.File file && removed.size() < MAX_REMEMBERED)
+                removed.put(keyOf(file), file);
+            if (keepsSize(pair)) continue;
+            if (pair.former() instanceof TreeEntry.File file && isWeights(file)) formerWeights.add(file);
+            if (pair.next() instanceof TreeEntry.File file && isWeights(file)) nextWeights.add(file);
+        }
+    }
+
+    /** For the body of a tree. The base is the body of the held tree. */
+    public static Aligner ofTrees(TreeIndex index, ReuseMap local, HeldTree held, BaseContent base) {
+        Iterable<TreeEntry> former = held.index().entries();
+        Iterable<EntryPair> pairs = index.isSingleFile() && held.index().isSingleFile()
+                ? List.of(new EntryPair(
+                        former.iterator().next(), index.entries().iterator().next()))
+                : EntryPair.of(former, index.entries());
+        return new Aligner(base, pairs, local.changedFiles(), held::findUnchanged);
+    }
+
+    /** For a plain file. */
+    public static Aligner ofFiles(String name, ContentId wanted, BaseContent base) {
+        EntryPair pair = new EntryPair(
+                new TreeEntry.File(name, false, base.id(), 0, 0), new TreeEntry.File(name, false, wanted, 0, 0));
+        return new Aligner(base, List.of(pair), ChangedFiles.NONE, _ -> Optional.empty());
+    }
+
+    private static boolean keepsSize(EntryPair pair) {
+        return pair.former() instanceof TreeEntry.File former
+                && pair.next() instanceof TreeEntry.File next
+                && former.sizeBytes() == next.sizeBytes();
+    }
+
+    private static boolean isWeights(TreeEntry.File file) {
+        return file.isLarge() && file.path().endsWith(".safetensors");
+    }
+
+    /** Equal for paths that differ only in their numbers. */
+    private static int keyOf(TreeEntry.File file) {
+        return DIGITS.matcher(file.path()).replaceAll("0").hashCode();
+    }
+
+    /** The chunks with the headers that {@link #align} reads, as far as the chunks that have arrived tell. */
+    public ChunkSet headerChunks(BaseContent arrived) {
+        ChunkLayout layout = arrived.id().layout();
+        ChunkSet chunks = ChunkSet.none(layout.chunkCount());
+        if (formerWeights.isEmpty()) return chunks;
+        for (TreeEntry.File file : nextWeights) {
+            int first = layout.chunkAt(file.bodyOffset()).value();
+            int last = layout.chunkAt(knownHeaderEnd(arrived, file) - 1).value();
+            IntStream.rangeClosed(first, last).mapToObj(ChunkIndex::new).forEach(chunks::add);
+        }
+        return chunks;
+    }
+
+    private static long knownHeaderEnd(BaseContent arrived, TreeEntry.File file) {
+        try {
+            return Safetensors.dataOffset(arrived::read, file);
+        } catch (IOException e) {
+            return file.bodyOffset() + Long.BYTES;
+        }
+    }
+
+    /** Aligns all files, with the headers that have arrived. */
+    public LocalBase align(BaseContent arrived) {
+        Map<TensorKey, Safetensors.Tensor> tensors = formerTensors();
+        Alignment.Builder alignment = new Alignment.Builder();
+        for (EntryPair pair : pairs) {
+            if (!(pair.next() instanceof TreeEntry.File next)) continue;
+            if (isWeights(next) && !keepsSize(pair)) alignTensors(next, arrived, tensors, alignment);
+            TreeEntry.File former = pair.former() instanceof TreeEntry.File file ? file : removed.get(keyOf(next));
+            if (former != null) alignFile(former, next, alignment);
+        }
+        return new LocalBase(base, alignment.build());
+    }
+
+    private Map<TensorKey, Safetensors.Tensor> formerTensors() {
+        Map<TensorKey, Safetensors.Tensor> tensors = new HashMap<>();
+        for (TreeEntry.File file : formerWeights) {
+            for (Safetensors.Tensor tensor : Safetensors.tensorsOf(base::read, file)) {
+                if (tensors.size() >= 2 * MAX_REMEMBERED) return tensors;
+                tensors.put(new TensorKey(file.path().hashCode(), tensor.nameHash()), tensor);
+                tensors.put(new TensorKey(ANY_FILE, tensor.nameHash()), tensor);
+            }
+        }
+        return tensors;
+    }
+
+    private static void alignTensors(
+            TreeEntry.File file,
+            BaseContent arrived,
+            Map<TensorKey, Safetensors.Tensor> formers,
+            Alignment.Builder alignment) {
+        for (Safetensors.Tensor tensor : Safetensors.tensorsOf(arrived::read, file)) {
+            Safetensors.Tensor former = formers.get(new TensorKey(file.path().hashCode(), tensor.nameHash()));
+            if (former == null) former = formers.get(new TensorKey(ANY_FILE, tensor.nameHash()));
+            if (former != null)
+                alignment.add(tensor.offset(), Math.min(tensor.lengthBytes(), former.lengthBytes()), former.offset());
+        }
+    }
+
+    private void alignFile(TreeEntry.File former, TreeEntry.File next, Alignment.Builder alignment) {
+        // Where each shift starts, by offset in the new file. Weights follow their header, so they align at their end.
+        NavigableMap<Long, Long> shifts = new TreeMap<>();
+        shifts.put(0L, isWeights(next) ? former.sizeBytes() - next.sizeBytes() : 0);
+        if (next.isLarge() && !isWeights(next) && former.sizeBytes() != next.sizeBytes()) {
+            basePaths.apply(former).ifPresent(path -> shifts.putAll(pieces.shiftsOf(next, path)));
+        }
+        shifts.forEach((from, shift) -> {
+            long to = Objects.requireNonNullElse(shifts.higherKey(from), next.sizeBytes());
+            long start = Math.max(from, -shift);
+            long end = Math.min(to, former.sizeBytes() - shift);
+            alignment.add(next.bodyOffset() + start, end - start, former.bodyOffset() + start + shift);
+        });
+    }
+}

@@ -1,0 +1,54 @@
+package dev.fileswarm.agent.swarm.tree.reuse;
+
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** The format of a tree's cut list: the lengths and fingerprints of the pieces of its large files, in index order. */
+public final class CutList {
+
+    static final byte[] HEADER = "FSCUTS\1".getBytes(StandardCharsets.US_ASCII);
+    static final int PIECE_BYTES = Short.BYTES + Long.BYTES;
+
+    /** Hears of the pieces of one file after the other. */
+    interface Visitor {
+        /** Receives a piece whose record is at this position in the list. */
+        void piece(TreeEntry.File file, long fileOffset, int lengthBytes, long fingerprint, long position);
+    }
+
+    private CutList() {}
+
+    /** No valid list for a body of this size is longer. */
+    public static long maxSizeBytes(long bodySizeBytes) {
+        return HEADER.length + 2 * PIECE_BYTES * Math.ceilDiv(bodySizeBytes, Chunker.MIN_BYTES);
+    }
+
+    static void writePiece(DataOutput out, int lengthBytes, long fingerprint) throws IOException {
+        out.writeShort(lengthBytes - 1);
+        out.writeLong(fingerprint);
+    }
+
+    /** Reads an untrusted list, and fails if it does not fit the index. */
+    static void read(Path list, TreeIndex index, Visitor visitor) throws IOException {
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(list)))) {
+            if (!Arrays.equals(in.readNBytes(HEADER.length), HEADER))
+                throw new IOException("unknown format of " + list);
+            long position = HEADER.length;
+            for (TreeEntry.File file : index.largeFiles()) {
+                for (long offset = 0; offset < file.sizeBytes(); position += PIECE_BYTES) {
+                    int length = in.readUnsignedShort() + 1;
+                    if (offset + length > file.sizeBytes()) throw new IOException(list + " does not fit its index");
+                    visitor.piece(file, offset, length, in.readLong(), position);
+                    offset += length;
+                }
+            }
+        }
+    }
+}

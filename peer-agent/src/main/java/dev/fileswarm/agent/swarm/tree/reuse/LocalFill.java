@@ -1,0 +1,109 @@
+package dev.fileswarm.agent.swarm.tree.reuse;
+
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.content.hash.BlockHasher;
+import dev.fileswarm.agent.content.hash.BlockReader;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.ParallelTasks;
+import dev.fileswarm.agent.content.hash.ProgressCounter;
+import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.tree.staging.KeptFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a download the blocks that this machine has, on every core. They are verified like those of a peer. */
+public final class LocalFill {
+    /** 1 MiB is read at a time. */
+    private static final int RUN_BLOCKS = 64;
+
+    private final PartFile part;
+    private final ChunkLayout layout;
+    private final Function<BlockRun, Pieces> local;
+    private final @Nullable KeptFiles kept;
+
+    private LocalFill(PartFile part, Function<BlockRun, Pieces> local, @Nullable KeptFiles kept) {
+        this.part = part;
+        this.layout = part.content().layout();
+        this.local = local;
+        this.kept = kept;
+    }
+
+    /** Fills the body of a tree. The part file must know its manifest, and nothing else may write to it meanwhile. */
+    public static void run(ReuseMap map, PartFile part, ChunkSet wanted, HashProgress listener)
+            throws IOException, InterruptedException {
+        new LocalFill(part, map::piecesOf, map.kept()).run(wanted, listener);
+    }
+
+    /** The same for any content, from a source that has its bytes at the same offsets. Each read lies within one chunk. */
+    public static void run(BlockReader source, PartFile part, ChunkSet wanted, HashProgress listener)
+            throws IOException, InterruptedException {
+        ChunkLayout layout = part.content().layout();
+        Function<BlockRun, Pieces> whole = run -> {
+            long start = layout.offsetOf(run);
+            long end = start + layout.lengthOf(run);
+            Pieces pieces = new Pieces(start, end);
+            pieces.add(start, end, source, start);
+            return pieces;
+        };
+        new LocalFill(part, whole, null).run(wanted, listener);
+    }
+
+    /** Divides a chunk into runs that fit into memory. */
+    static List<BlockRun> runsOf(ChunkLayout layout, ChunkIndex chunk) {
+        int blocks = layout.blockCount(chunk);
+        return IntStream.iterate(0, first -> first < blocks, first -> first + RUN_BLOCKS)
+                .mapToObj(first -> new BlockRun(chunk, first, Math.min(RUN_BLOCKS, blocks - first)))
+                .toList();
+    }
+
+    private void run(ChunkSet wanted, HashProgress listener) throws IOException, InterruptedException {
+        ChunkSet missing = wanted.copy();
+        missing.removeAll(part.held());
+        ProgressCounter progress = new ProgressCounter(layout.lengthOf(missing), listener);
+        ParallelTasks.run("reuse", missing.stream().iterator(), () -> chunk -> {
+            if (!adoptKept(chunk)) copy(chunk);
+            progress.add(layout.chunkLength(chunk));
+        });
+    }
+
+    /** A chunk of kept files is in place already. It is read only if the former version's hashes do not prove it. */
+    private boolean adoptKept(ChunkIndex chunk) throws IOException {
+        if (kept == null || !kept.fill(chunk)) return false;
+        Optional<byte[]> recorded = kept.recordedBlockHashes(chunk);
+        return (recorded.isPresent() && part.adopt(chunk, recorded.get())) || part.adopt(chunk, hash(chunk));
+    }
+
+    private byte[] hash(ChunkIndex chunk) {
+        byte[] hashes = new byte[layout.blockCount(chunk) * Digest.BYTES];
+        try (BlockHasher hasher = BlockHasher.borrow()) {
+            for (BlockRun run : runsOf(layout, chunk))
+                hasher.hash(local.apply(run).read(), hashes, run.firstBlock() * Digest.BYTES);
+        }
+        return hashes;
+    }
+
+    private void copy(ChunkIndex chunk) throws IOException {
+        for (BlockRun run : runsOf(layout, chunk)) {
+            Pieces pieces = local.apply(run);
+            if (pieces.knownBlocks().isEmpty()) continue;
+            ByteBuffer bytes = pieces.read();
+            BitSet known = pieces.knownBlocks();
+            for (int first = known.nextSetBit(0); first >= 0; first = known.nextSetBit(known.nextClearBit(first))) {
+                BlockRun blocks = new BlockRun(chunk, run.firstBlock() + first, known.nextClearBit(first) - first);
+                ByteBuffer data = bytes.slice(first * ChunkLayout.BLOCK_BYTES, (int) layout.lengthOf(blocks));
+                // The engine fetches a chunk that turns out corrupt here, or just its wrong blocks, and blames no peer.
+                part.accept(blocks, data);
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.fileswarm.agent.swarm.tree.reuse;
+
+import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.staging.KeptFiles;
+import java.util.Optional;
+
+/** Maps ranges of a tree's body to the same bytes on this machine. Thread-safe. */
+public final class ReuseMap {
+
+    private final TreeIndex index;
+    private final KeptFiles kept;
+    private final Locations equalFiles;
+    private final ChangedFiles changedFiles;
+
+    ReuseMap(TreeIndex index, KeptFiles kept, Locations equalFiles, ChangedFiles changedFiles) {
+        this.index = index;
+        this.kept = kept;
+        this.equalFiles = equalFiles;
+        this.changedFiles = changedFiles;
+    }
+
+    public boolean isEmpty() {
+        return kept.isEmpty() && equalFiles.foundCount() == 0 && !changedFiles.isAnyFound();
+    }
+
+    /** The bytes of these chunks that have to be fetched. */
+    public long missingBytes(ChunkSet chunks) {
+        long bytes = 0;
+        for (int chunk : chunks.indexes().toArray()) {
+            for (BlockRun run : LocalFill.runsOf(layout(), new ChunkIndex(chunk))) {
+                bytes += layout().lengthOf(run)
+                        - piecesOf(run).knownBlocks().stream()
+                                .mapToLong(block ->
+                                        layout().lengthOf(new BlockRun(run.chunk(), run.firstBlock() + block, 1)))
+                                .sum();
+            }
+        }
+        return bytes;
+    }
+
+    private ChunkLayout layout() {
+        return index.body().layout();
+    }
+
+    ChangedFiles changedFiles() {
+        return changedFiles;
+    }
+
+    KeptFiles kept() {
+        return kept;
+    }
+
+    Pieces piecesOf(BlockRun run) {
+        long runStart = layout().offsetOf(run);
+        long runEnd = runStart + layout().lengthOf(run);
+        Pieces pieces = new Pieces(runStart, runEnd);
+        for (TreeEntry.File file : index.filesIn(runStart, runEnd - runStart)) {
+            long start = Math.max(runStart, file.bodyOffset());
+            long end = Math.min(runEnd, file.bodyEnd());
+            pieces.startFile(start);
+            Optional<Locations.Location> whole = kept.pathOf(file)
+                    .map(path -> new Locations.Location(new LocalFile(path), 0))
+                    .or(() -> equalFiles.find(Locations.keyOf(file.content())));
+            if (whole.isPresent())
+                pieces.add(start, end, whole.get().source(), whole.get().offset() + start - file.bodyOffset());
+            else changedFiles.addFound(start, end, pieces);
+            pieces.missingUpTo(end);
+        }
+        return pieces;
+    }
+}

@@ -1,9 +1,0 @@
-/**
- * Prepares text for a terminal: sanitizes it, measures it in cells, and shortens or wraps it.
- *
- * <p>Must not know any other package, or where the text is printed.
- */
-@NullMarked
-package dev.fileswarm.agent.text;
-
-import org.jspecify.annotations.NullMarked;

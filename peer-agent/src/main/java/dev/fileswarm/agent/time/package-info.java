@@ -1,7 +1,0 @@
-/**
- * Time as an input: a clock and timers as interfaces, and the real ones.
- *
- * <p>Whoever needs the time is given a {@link dev.fileswarm.agent.time.Clock}, so that tests run in virtual time. Whoever
- * has a thread of its own waits for its end as {@link dev.fileswarm.agent.time.Threads} does.
- */
-package dev.fileswarm.agent.time;

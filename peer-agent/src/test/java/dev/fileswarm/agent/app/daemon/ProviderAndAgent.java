@@ -1,0 +1,166 @@
+package dev.fileswarm.agent.app.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.peer.transfer.Await;
+import dev.fileswarm.agent.peer.transfer.Compression;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.service.OfferRequest;
+import dev.fileswarm.agent.sharing.offer.SessionKeeper;
+import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.tracker.CallPolicy;
+import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.agent.tracker.Lease;
+import dev.fileswarm.agent.tracker.Session;
+import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A real agent that fetches, and one that offers a file, which is there only when a test says so: until then downloads run and wait.
+ */
+abstract class ProviderAndAgent {
+    static final AgentListener NOBODY = event -> {};
+
+    @TempDir
+    Path folder;
+
+    private final Map<String, String> credentials = new ConcurrentHashMap<>();
+    FakeTracker tracker;
+    Agent provider;
+    Agent agent;
+    Path file;
+    Path into;
+    FetchRequest wanted;
+
+    @BeforeEach
+    void start() throws Exception {
+        tracker = FakeTracker.start();
+        into = Files.createDirectory(folder.resolve("into"));
+        byte[] bytes = new byte[700_000];
+        new Random(1).nextBytes(bytes);
+        file = Files.write(folder.resolve("film.mkv"), bytes);
+        provider = open("provider");
+        provider.offer(new OfferRequest(List.of(file.toString()), null, null, false, false), NOBODY);
+        String content = provider.shares().getFirst().content();
+        wanted = new FetchRequest.File(content, new FetchTarget(into, "film.mkv", false), FetchOptions.DEFAULT);
+        provider.close();
+        agent = open("agent");
+        agent.goOn();
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        provider.close();
+        agent.close();
+        tracker.close();
+    }
+
+    Agent open(String name) throws Exception {
+        Path home = Files.createDirectories(folder.resolve(name));
+        AgentSettings settings = new AgentSettings(
+                new PeerName(name),
+                home,
+                home.resolve("key"),
+                home.resolve("known-peers"),
+                home.resolve("store"),
+                Optional.empty(),
+                Optional.empty(),
+                PortSettings.ANY_FREE,
+                PortSettings.ANY_FREE,
+                Optional.empty(),
+                Limits.NONE,
+                Compression.AUTO,
+                List.of(),
+                "test");
+        TrackerClient client = new TrackerClient(
+                List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (why, tries, of) -> {});
+        Agent opened = Agent.start(settings, client, new KeptCredential(name), new AgentLog(line -> {}));
+        opened.awaitOnline(Duration.ofSeconds(20));
+        return opened;
+    }
+
+    void restart() throws Exception {
+        agent.close();
+        agent = open("agent");
+        agent.goOn();
+    }
+
+    /** How the one download stands. */
+    DownloadStatus now() {
+        try {
+            List<DownloadStatus> all = agent.downloads().list();
+            assertThat(all).hasSize(1);
+            return all.getFirst();
+        } catch (AgentException | IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    void awaitState(String state) {
+        Await.until(() -> now().state().equals(state));
+    }
+
+    CompletableFuture<FetchReport> fetch() {
+        return fetch(wanted, NOBODY);
+    }
+
+    CompletableFuture<FetchReport> fetch(FetchRequest request, AgentListener listener) {
+        CompletableFuture<FetchReport> report = new CompletableFuture<>();
+        Thread.ofVirtual().start(() -> {
+            try {
+                report.complete(agent.fetch(request, listener));
+            } catch (AgentException | IOException | InterruptedException e) {
+                report.completeExceptionally(e);
+            }
+        });
+        return report;
+    }
+
+    FetchRequest impatient() {
+        return new FetchRequest.File(
+                wanted.content(), new FetchTarget(into, "film.mkv", false), FetchOptions.givingUpAfter(5));
+    }
+
+    /** As the file of a home keeps it, from one agent to the next. */
+    private final class KeptCredential implements SessionKeeper {
+        private final String name;
+
+        KeptCredential(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public Optional<String> credential() {
+            return Optional.ofNullable(credentials.get(name));
+        }
+
+        @Override
+        public void signedIn(Session session) {
+            credentials.put(name, session.credential());
+        }
+
+        @Override
+        public void renewed(Lease lease) {}
+    }
+}

@@ -1,0 +1,106 @@
+package dev.fileswarm.agent.app.daemon;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.peer.transfer.Await;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.PushReport;
+import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.tracker.FakeTracker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+
+/** A publisher and a receiver of trees: real agents on loopback, at a fake tracker. */
+public final class TreeAgents implements AutoCloseable {
+    static final AgentListener NOBODY = _ -> {};
+
+    public final FakeTracker tracker = FakeTracker.start();
+    private final Path folder;
+    private final Map<String, TestAgent> running = new HashMap<>();
+
+    public TreeAgents(Path folder) throws IOException {
+        this.folder = folder;
+    }
+
+    /** Returns the agent of a peer, which is started unless it runs. */
+    public Agent agent(String name) throws Exception {
+        if (!running.containsKey(name)) running.put(name, TestAgent.start(home(name), name, tracker.url()));
+        return running.get(name).agent;
+    }
+
+    TestAgent running(String name) {
+        return running.get(name);
+    }
+
+    public Path home(String name) {
+        return folder.resolve("homes").resolve(name);
+    }
+
+    public void stop(String name) {
+        running.remove(name).close();
+    }
+
+    /** Pushes as anna, and waits until the tracker knows that she holds it. */
+    public PushReport push(Path source, String name) throws Exception {
+        return push(new PushRequest(source.toString(), name, "", List.of(), LinkPolicy.INSIDE_ONLY, false, false));
+    }
+
+    PushReport push(PushRequest request) throws Exception {
+        PushReport report = agent("anna").trees().push(request, NOBODY);
+        awaitHolder("anna", report.version());
+        return report;
+    }
+
+    void awaitHolder(String peer, ArtifactVersion version) {
+        Await.until(() -> chunksHeld(peer, TreeId.parse(version.tree()).index().toString()) > 0
+                && (version.size() == 0 || chunksHeld(peer, version.body()) > 0));
+    }
+
+    int chunksHeld(String peer, String content) {
+        synchronized (tracker) {
+            ChunkSet held = tracker.peer(peer).holdings.get(content);
+            return held == null ? 0 : held.size();
+        }
+    }
+
+    static FetchRequest.Tree request(ArtifactVersion version, Path target) {
+        return request(version, target, false, List.of());
+    }
+
+    /** A request that gives up after 20 s without a source. */
+    static FetchRequest.Tree request(ArtifactVersion version, Path target, boolean force, List<String> include) {
+        return new FetchRequest.Tree(
+                version.body(),
+                TreeRequest.of(version, include, List.of(), false),
+                new FetchTarget(target.getParent(), target.getFileName().toString(), force),
+                FetchOptions.givingUpAfter(20));
+    }
+
+    static FetchRequest request(ArtifactVersion version, TreeRequest tree, Path target) {
+        FetchRequest plain = request(version, target);
+        return new FetchRequest.Tree(plain.content(), tree, plain.destination(), plain.options());
+    }
+
+    static AgentException failureOf(ThrowingCallable call) {
+        return assertThrows(AgentException.class, call::call);
+    }
+
+    @Override
+    public void close() {
+        running.values().forEach(TestAgent::close);
+        tracker.close();
+    }
+}

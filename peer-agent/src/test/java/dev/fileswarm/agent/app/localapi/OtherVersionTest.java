@@ -1,0 +1,115 @@
+package dev.fileswarm.agent.app.localapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.AgentStatus;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchOptions;
+import io.javalin.Javalin;
+import io.javalin.http.Handler;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands that were updated, and an agent that has run since before that. */
+class OtherVersionTest {
+    private volatile Handler answer = _ -> {};
+    private final Javalin agent = Javalin.create(config -> config.routes
+            .get("/api/status", context -> answer.handle(context))
+            .post("/api/trees/*", context -> answer.handle(context)));
+    private AgentService client;
+
+    @BeforeEach
+    void start() throws IOException {
+        agent.start("127.0.0.1", 0);
+        client = new LocalApiClient(new LocalApiAddress(
+                        agent.port(), "token", ProcessHandle.current().pid(), 0))
+                .agent();
+    }
+
+    @AfterEach
+    void stop() {
+        agent.stop();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 404, 405})
+    void what_the_agent_does_not_know_is_told_as_that(int status) {
+        answer = context -> context.status(status);
+
+        assertThatThrownBy(() -> client.status()).satisfies(OtherVersionTest::tellsOfAnotherVersion);
+    }
+
+    @Test
+    void an_answer_that_cannot_be_understood_is_told_as_that() throws IOException {
+        answer = LocalCalls.answer(_ -> "connected");
+
+        assertThatThrownBy(() -> client.status()).satisfies(OtherVersionTest::tellsOfAnotherVersion);
+    }
+
+    @Test
+    void numbers_that_the_agent_does_not_tell_yet_are_0() throws Exception {
+        answer = LocalCalls.answer(_ -> Map.of("name", "alice"));
+
+        AgentStatus status = client.status();
+
+        assertThat(status.name()).isEqualTo("alice");
+        assertThat(status.shares()).isZero();
+    }
+
+    @Test
+    void artifacts_are_looked_up_by_the_routes_of_the_earlier_release_but_not_changed() throws Exception {
+        List<String> requests = new CopyOnWriteArrayList<>();
+        answer = LocalCalls.answer(context -> {
+            requests.add(context.path() + " " + LocalCalls.body(context, Object.class));
+            return List.of();
+        });
+
+        client.trees().tags("model");
+        client.trees().writers("model");
+        client.trees().versions("model", 3);
+
+        assertThatThrownBy(() -> client.trees().untag("model", "prod"))
+                .satisfies(OtherVersionTest::tellsOfAnotherVersion);
+        assertThat(requests).hasSize(3).startsWith("/api/trees/tags model", "/api/trees/writers model");
+        assertThat(requests.getLast()).contains("/api/trees/versions", "reference=model", "limit=3");
+    }
+
+    @Test
+    void an_index_is_fetched_with_the_request_and_the_events_of_the_earlier_release() throws Exception {
+        var version = new ArtifactVersion("anna", "model", 7, "TREE", "BODY", 1, 1, Instant.EPOCH, "", Map.of(), 1);
+        var note = new AgentEvent.Note("waiting");
+        answer = context -> {
+            String request = context.body();
+            var writer = new StreamFormat.Writer(context.res().getOutputStream());
+            writer.event(note);
+            writer.result(request);
+        };
+        List<AgentEvent> events = new ArrayList<>();
+
+        String echoed = client.trees().index(version, FetchOptions.givingUpAfter(5), events::add);
+
+        assertThat(echoed.replace("\"", ""))
+                .startsWith("{content:BODY,fileName:model,folder:/,patienceSeconds:5,tree:{id:TREE,");
+        assertThat(events).containsExactly(note);
+    }
+
+    private static void tellsOfAnotherVersion(Throwable failure) {
+        assertThat(failure)
+                .isInstanceOfSatisfying(
+                        AgentException.class, e -> assertThat(e.code()).isEqualTo("other-version"))
+                .hasMessageContaining("another version");
+    }
+}

@@ -1,0 +1,174 @@
+package dev.fileswarm.agent.app.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.peer.transfer.Await;
+import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.ChatMessage;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** What the page's routes tell about trees, transfers and conversations, between real agents. */
+class PageDataTest {
+    @TempDir
+    Path folder;
+
+    private TreeAgents agents;
+
+    @BeforeEach
+    void start() throws Exception {
+        agents = new TreeAgents(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        agents.close();
+    }
+
+    @Test
+    void a_tree_is_listed_and_fetched_in_part() throws Exception {
+        Path source = Files.createDirectories(folder.resolve("source/data"));
+        Files.writeString(source.resolve("a [1]*.txt"), "one");
+        Files.writeString(source.resolve("a 1x.txt"), "other");
+        Files.writeString(source.resolveSibling("new.txt"), "new");
+        agents.push(source.getParent(), "model");
+        Path into = Files.createDirectory(folder.resolve("into"));
+
+        try (OpenPage page = open("bob")) {
+            assertThat(page.post("tree", Map.of("reference", "anna/model", "folder", ""))
+                            .values())
+                    .extracting(child -> tuple(
+                            child.path("name").asString(),
+                            child.path("size").asLong(),
+                            child.path("files").asLong()))
+                    .containsExactly(tuple("data", 8L, 2L), tuple("new.txt", 3L, 1L));
+
+            page.post(
+                    "downloads/tree",
+                    Map.of(
+                            "reference",
+                            "anna/model",
+                            "paths",
+                            List.of("data/a [1]*.txt"),
+                            "folder",
+                            into.toString(),
+                            "force",
+                            false));
+            Await.until(() -> page.get("served").size() == 1);
+
+            assertThat(page.get("served").at("/0/isComplete").asBoolean()).isFalse();
+            assertThat(into.resolve("model/data").toFile().list()).containsExactly("a [1]*.txt");
+        }
+    }
+
+    @Test
+    void partial_downloads_into_one_folder_are_served_as_one_item() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        for (String name : List.of("a", "b", "c")) Files.writeString(source.resolve(name), name);
+        agents.push(source, "model");
+        Path into = Files.createDirectory(folder.resolve("into"));
+
+        try (OpenPage page = open("bob")) {
+            for (String name : List.of("a", "b")) {
+                page.post(
+                        "downloads/tree",
+                        Map.of(
+                                "reference",
+                                "anna/model",
+                                "paths",
+                                List.of(name),
+                                "folder",
+                                into.toString(),
+                                "force",
+                                false));
+                Await.until(() -> Files.exists(into.resolve("model").resolve(name))
+                        && page.get("now").at("/downloads").values().stream()
+                                .allMatch(download ->
+                                        download.path("state").asString().equals("finished")));
+            }
+
+            assertThat(page.get("served").values())
+                    .extracting(item -> item.path("name").asString())
+                    .containsExactly("anna/model:v1");
+        }
+    }
+
+    @Test
+    void a_running_download_shows_its_pieces_and_sources_and_the_sender_its_upload() throws Exception {
+        byte[] bytes = new byte[8_000_000];
+        new Random(1).nextBytes(bytes);
+        Path file = Files.write(folder.resolve("large.bin"), bytes);
+        Path into = Files.createDirectory(folder.resolve("into"));
+
+        try (OpenPage anna = open("anna");
+                OpenPage bob = open("bob")) {
+            anna.post("offers", Map.of("paths", List.of(file.toString())));
+            anna.post("limits", Map.of("upBytesPerSecond", 1_000_000));
+            String content = anna.get("served").at("/0/content").asString();
+            bob.post(
+                    "downloads",
+                    Map.of("content", content, "name", "large.bin", "folder", into.toString(), "force", false));
+
+            String target = into.resolve("large.bin").toString();
+            Await.until(() ->
+                    bob.post("downloads/details", target).at("/pieces/held").asInt() > 1);
+            JsonNode details = bob.post("downloads/details", target);
+
+            assertThat(details.at("/pieces/cells").values())
+                    .extracting(JsonNode::asInt)
+                    .contains(0, 100);
+            assertThat(details.at("/sources/0/peer").asString()).isEqualTo("anna");
+            JsonNode transports = details.at("/sources/0/transports");
+            assertThat(transports.path("tcpBytes").asLong()
+                            + transports.path("udpBytes").asLong())
+                    .isPositive();
+            JsonNode upload = anna.get("now").at("/uploads/0");
+            assertThat(upload.path("peer").asString()).isEqualTo("bob");
+            assertThat(upload.path("name").asString()).isEqualTo("large.bin");
+        }
+    }
+
+    @Test
+    void messages_outlive_a_restart_but_private_texts_are_not_stored() throws Exception {
+        Agent anna = agents.agent("anna");
+        agents.agent("bob");
+        agents.tracker.people.deliver("bob", "anna", "hello", true);
+        Await.until(() -> anna.monitor().messages().size() == 1);
+        Long notice = anna.monitor().messages().getFirst().unreadNotice();
+        anna.people().markRead(List.of(notice));
+        anna.people().message("Bob", "hi");
+        anna.people().startPrivate("bob");
+        anna.people().sayPrivate("bob", "secret");
+        assertThat(anna.monitor().messages())
+                .extracting(ChatMessage::conversation, ChatMessage::from, ChatMessage::text, ChatMessage::unreadNotice)
+                .containsExactly(
+                        tuple("bob", "bob", "hello", null),
+                        tuple("bob", "anna", "hi", null),
+                        tuple("bob", "anna", "secret", null));
+
+        assertThat(restart("anna").messages()).extracting(ChatMessage::text).containsExactly("hello", "hi");
+
+        agents.agent("anna").monitor().deleteConversation("bob");
+        assertThat(restart("anna").messages()).isEmpty();
+    }
+
+    private AgentMonitor restart(String name) throws Exception {
+        agents.stop(name);
+        return agents.agent(name).monitor();
+    }
+
+    private OpenPage open(String name) throws Exception {
+        return new OpenPage(agents.agent(name), agents.home(name));
+    }
+}

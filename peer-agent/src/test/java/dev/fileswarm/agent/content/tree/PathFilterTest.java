@@ -1,0 +1,116 @@
+package dev.fileswarm.agent.content.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PathFilterTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "*.txt, a/b.txt, true",
+        "*.txt, a/b.txt2, false",
+        "*, .hidden, true",
+        "docs, a/docs/b, true",
+        "/docs, a/docs/b, false",
+        "./docs, docs/b, true",
+        "./docs, a/docs/b, false",
+        "docs/, docs, false",
+        "docs/, docs/b, true",
+        "a/*.c, a/b.c, true",
+        "a/*.c, a/b/c.c, false",
+        "a/*.c, x/a/b.c, false",
+        "**/b, b, true",
+        "a/**/b, a/b, true",
+        "a/**/b/c, a/b/x/b/c, true",
+        "a/**, a, false",
+        "a/**, a/b/c, true",
+        "a**b, a/b, false",
+        "?, 😀, true",
+        "[a-c]x, bx, true",
+        "[!a-c]x, bx, false",
+        "[]-]x, -x, true",
+        "[[:digit:]_]x, 7x, true",
+        "\\*, *, true",
+        "\\*, a, false",
+        "\\!a, !a, true",
+        "A, a, false"
+    })
+    void a_pattern_has_gitignore_syntax(String pattern, String file, boolean isSelected) {
+        assertThat(PathFilter.of(List.of(pattern), List.of()).selects(file, false))
+                .isEqualTo(isSelected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/", "!", ".", "a[b", "a\\", "[[:vowel:]]"})
+    void a_malformed_pattern_is_refused(String pattern) {
+        assertThatThrownBy(() -> PathFilter.of(List.of(), List.of(pattern)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("invalid pattern \"" + pattern + "\": ");
+    }
+
+    @Test
+    @Timeout(10)
+    void many_stars_do_not_take_exponential_time() {
+        PathFilter filter = PathFilter.of(List.of("*a".repeat(40) + "b", "**/a/".repeat(40) + "b/*"), List.of());
+
+        assertThat(filter.selects("a/".repeat(100) + "a".repeat(200), false)).isFalse();
+    }
+
+    @Test
+    void an_ignore_file_has_comments_escapes_and_negations() {
+        GlobList list = GlobList.ofIgnoreFile("\ufeff*.log  \r\n# comment\n\n!keep.log\n\\#a\nb\\ \n");
+
+        assertThat(List.of("x.log", "keep.log", "# comment", "#a", "b ", "b"))
+                .map(name -> list.match(List.of(name), false).name())
+                .containsExactly("MATCHED", "NEGATED", "NONE", "MATCHED", "MATCHED", "NONE");
+    }
+
+    @Test
+    void the_selection_has_the_folders_above_selected_entries_and_no_others() throws Exception {
+        TestTree tree = new TestTree()
+                .folder("a")
+                .folder("a/b")
+                .file("a/b/x.bin", "1")
+                .folder("a/c")
+                .file("a/c/y.json", "22")
+                .file("a/c/z.json", "333")
+                .folder("docs")
+                .folder("docs/empty")
+                .file("docs/old.json", "4444")
+                .folder("z");
+        PathFilter filter = PathFilter.of(List.of("*.json", "docs"), List.of("old.*"));
+        try (TreeIndex index = tree.open(folder)) {
+            assertThat(filter.entriesOf(index))
+                    .map(TreeEntry::path)
+                    .containsExactly("a", "a/c", "a/c/y.json", "a/c/z.json", "docs", "docs/empty");
+            assertThat(filter.bytesOf(index)).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void only_the_chunks_of_selected_files_are_needed() throws Exception {
+        TestTree tree = new TestTree()
+                .file("a", new byte[1 << 20])
+                .file("b", new byte[(1 << 20) + 1])
+                .file("c", "c");
+        try (TreeIndex index = tree.open(folder)) {
+            assertThat(PathFilter.of(List.of("a"), List.of()).chunksOf(index).indexes())
+                    .containsExactly(0, 1, 2, 3);
+            assertThat(PathFilter.of(List.of(), List.of("a")).chunksOf(index).indexes())
+                    .containsExactly(4, 5, 6, 7, 8);
+            assertThat(PathFilter.of(List.of("c"), List.of()).chunksOf(index).indexes())
+                    .containsExactly(8);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FollowerStatusTest {
+    @Test
+    void a_restoration_counts_as_waiting_only_after_an_attempt_has_failed(@TempDir Path folder) throws Exception {
+        Goal goal = new Goal(publish(folder), 1, 0, true, false, null);
+        FollowerStatus status = new FollowerStatus(() -> {});
+        status.assign(goal);
+        status.awaitGoal(Duration.ZERO);
+
+        status.beginRestoring("v1 lacks a file");
+        assertThat(status.snapshot().progress().state()).isEqualTo(State.DOWNLOADING);
+
+        status.endRestoring();
+        status.show(goal, SubscriberProgress.waiting("v1 lacks a file"));
+        status.beginRestoring("v1 lacks a file");
+        assertThat(status.snapshot().progress().state()).isEqualTo(State.WAITING);
+    }
+
+    @Test
+    void an_update_asks_for_an_immediate_report_only_when_it_ends(@TempDir Path folder) throws Exception {
+        ArtifactVersion version = publish(folder);
+        AtomicInteger reports = new AtomicInteger();
+        FollowerStatus status = new FollowerStatus(reports::incrementAndGet);
+        status.assign(new Goal(version, 1, 0, true, false, null));
+        reports.set(0);
+        Goal next = new Goal(version, 2, 0, true, false, null);
+
+        status.assign(next);
+        status.awaitGoal(Duration.ZERO);
+        status.showDownload(version, new SubscriberProgress(State.DOWNLOADING, 0, 3, 0, 0, null));
+        assertThat(reports).hasValue(0);
+        status.show(next, new SubscriberProgress(State.LIVE, 3, 3, 0, 3, null));
+        assertThat(reports).hasValue(1);
+        status.beginRestoring("v1 lacks a file");
+        assertThat(reports).hasValue(2);
+    }
+
+    private static ArtifactVersion publish(Path folder) throws Exception {
+        try (TreeAgents agents = new TreeAgents(folder)) {
+            return agents.push(Files.writeString(folder.resolve("app"), "app"), "app")
+                    .version();
+        }
+    }
+}

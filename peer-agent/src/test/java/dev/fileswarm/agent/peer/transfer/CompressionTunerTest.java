@@ -1,0 +1,106 @@
+package dev.fileswarm.agent.peer.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** The tuner in virtual time, on a sender that compresses 400 MB/s to a third while its link sends the previous frame. */
+class CompressionTunerTest {
+    private static final int FRAME_BYTES = 256 << 10;
+
+    private final CompressionTuner tuner = new CompressionTuner(0);
+    private int shrinkFactor = 3;
+    private double compressBytesPerSecond = 400e6;
+    private long wireBytes;
+    private long nowNanos;
+    private long busyNanos;
+
+    /** Sends for 30 s, and returns the share of that time with compression on. */
+    private double compressedShare(double linkBytesPerSecond) {
+        return compressedShare(linkBytesPerSecond, 30);
+    }
+
+    private double compressedShare(double linkBytesPerSecond, double seconds) {
+        long startNanos = nowNanos;
+        long compressedNanos = 0;
+        while (nowNanos - startNanos < seconds * 1e9) {
+            tuner.sending(FRAME_BYTES, new CompressionTuner.Totals(busyNanos, wireBytes), nowNanos);
+            wireBytes += FRAME_BYTES / (tuner.compresses() ? shrinkFactor : 1);
+            long workNanos = tuner.compresses() ? (long) (FRAME_BYTES * 1e9 / compressBytesPerSecond) : 0;
+            long wireNanos = (long) (FRAME_BYTES * 1e9 / linkBytesPerSecond / (tuner.compresses() ? shrinkFactor : 1));
+            long frameNanos = Math.max(workNanos, wireNanos);
+            busyNanos += workNanos;
+            nowNanos += frameNanos;
+            if (tuner.compresses()) compressedNanos += frameNanos;
+        }
+        return (double) compressedNanos / (nowNanos - startNanos);
+    }
+
+    @Test
+    void a_slow_link_always_compresses() {
+        assertThat(compressedShare(2.5e6)).isEqualTo(1);
+    }
+
+    @Test
+    void a_gigabit_link_compresses_between_trials() {
+        assertThat(compressedShare(118e6)).isBetween(0.9, 0.999);
+    }
+
+    @Test
+    void a_trial_that_is_far_slower_than_deltas_ends_early() {
+        shrinkFactor = 40;
+
+        assertThat(compressedShare(12e6)).isBetween(0.985, 0.999);
+    }
+
+    @Test
+    void trials_add_little_to_small_deltas_even_with_pauses() {
+        shrinkFactor = 40;
+        compressBytesPerSecond = 20e6;
+
+        for (int burst = 0; burst < 10; burst++) {
+            compressedShare(12e6, 3);
+            nowNanos += CompressionTuner.WINDOW_NANOS;
+        }
+
+        assertThat(wireBytes / (30 * compressBytesPerSecond)).isBetween(0.025, 0.027);
+    }
+
+    @Test
+    void a_busy_machine_goes_on_compressing_on_a_slow_line_only() {
+        compressBytesPerSecond = 10e6;
+
+        assertThat(compressedShare(12e6)).isGreaterThan(0.98);
+        assertThat(compressedShare(118e6)).isLessThan(0.3);
+    }
+
+    @Test
+    void a_link_that_is_faster_than_the_processor_does_not_until_it_slows_down() {
+        assertThat(compressedShare(1200e6)).isLessThan(0.05);
+        assertThat(compressedShare(10e6)).isGreaterThan(0.98);
+    }
+
+    @Test
+    void a_fast_link_soon_goes_raw_and_starts_its_next_transfer_so() {
+        assertThat(compressedShare(3000e6, 1)).isLessThan(0.07);
+        nowNanos += 60_000_000_000L;
+
+        assertThat(compressedShare(3000e6, 5)).isZero();
+    }
+
+    @Test
+    void a_fast_link_that_becomes_very_slow_compresses_again() {
+        compressedShare(3000e6, 1);
+
+        assertThat(compressedShare(0.5e6)).isGreaterThan(0.8);
+    }
+
+    @Test
+    void a_fast_link_returns_to_raw_blocks_soon_after_a_brief_slowdown() {
+        compressedShare(3000e6, 1);
+        compressedShare(12e6, 0.55);
+        assertThat(tuner.compresses()).isTrue();
+
+        assertThat(compressedShare(3000e6, 5)).isLessThan(0.15);
+    }
+}

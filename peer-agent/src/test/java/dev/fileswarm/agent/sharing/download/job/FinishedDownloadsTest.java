@@ -1,0 +1,79 @@
+package dev.fileswarm.agent.sharing.download.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.content.hash.TestContent;
+import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.sharing.download.targets.JobResult;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An agent that fetches for years lists the last of what it has fetched. */
+class FinishedDownloadsTest {
+    private final ContentId content = TestContent.standard(5).id();
+
+    @TempDir
+    private Path folder;
+
+    private Catalogue catalogue;
+    private JobStore store;
+    private JobTable table;
+
+    @BeforeEach
+    void open() throws Exception {
+        catalogue = Catalogue.open(folder);
+        store = new JobStore(catalogue);
+        table = new JobTable(store, 100);
+    }
+
+    @AfterEach
+    void close() {
+        catalogue.close();
+    }
+
+    @Test
+    void the_oldest_finished_ones_give_way_and_none_that_was_begun_again() throws Exception {
+        for (int i = 199; i >= 100; i--) finish("file" + i);
+        table.add(request("file199"), Job.Origin.BACKGROUND);
+
+        for (int i = 0; i < 3; i++) finish("new" + i);
+
+        assertThat(table.all())
+                .extracting(job -> job.request().fileName())
+                .hasSize(101)
+                .contains("file199", "file196", "new0", "new2")
+                .doesNotContain("file198", "file197");
+        assertThat(store.loadAll()).hasSize(101);
+        assertThat(store.countDropped()).isEqualTo(2);
+        table.resetDropped();
+        assertThat(store.countDropped()).isZero();
+    }
+
+    @Test
+    void what_was_taken_off_the_list_makes_no_other_give_way() throws Exception {
+        finish("first");
+
+        for (int i = 0; i < 101; i++) {
+            table.remove(finish("shown"));
+        }
+
+        assertThat(table.all()).extracting(job -> job.request().fileName()).containsExactly("first");
+    }
+
+    private Job finish(String name) throws AgentException {
+        Job job = table.add(request(name), Job.Origin.BACKGROUND);
+
+        table.end(job, new JobOutcome.Completed(new JobResult(null, true)));
+        return job;
+    }
+
+    private FetchRequest request(String name) {
+        return FetchRequest.whole(content, folder, name);
+    }
+}
