@@ -28,21 +28,17 @@ public final class TerminalConsole implements ShellConsole {
     }
 
     private static final int HISTORY_LINES = 2_000;
-    private static final String ERASE_LINE = "\r\u001b[K";
 
     private final Terminal terminal;
-    private final LineReader reader;
+    private final LineEditor reader;
     private final KeptHistory history;
     private final PrintStream out;
-    private final Object progressLock = new Object();
-    private Status status; // guarded by progressLock
-    private int shownLines; // guarded by progressLock
 
-    private TerminalConsole(Terminal terminal, LineReader reader, KeptHistory history) {
+    private TerminalConsole(Terminal terminal, LineEditor reader, KeptHistory history) {
         this.terminal = terminal;
         this.reader = reader;
         this.history = history;
-        this.out = new PrintStream(terminal.output(), true, StandardCharsets.UTF_8);
+        this.out = new PrintStream(reader.output(), true, StandardCharsets.UTF_8);
     }
 
     /** @param historyFile for its owner alone; it is there already */
@@ -60,19 +56,16 @@ public final class TerminalConsole implements ShellConsole {
 
     static TerminalConsole on(Terminal terminal, Path historyFile, ShellCompletion completion) {
         KeptHistory history = new KeptHistory();
-        LineReader reader = LineReaderBuilder.builder()
-                .terminal(terminal)
-                .appName("fileswarm")
-                .history(history)
-                .parser(new CompletionParser())
-                .completer(new CandidateCompleter(completion))
-                .variable(LineReader.HISTORY_SIZE, HISTORY_LINES)
+        LineEditor reader = new LineEditor(terminal);
+        reader.setHistory(history);
+        reader.setParser(new CompletionParser());
+        reader.setCompleter(new CandidateCompleter(completion));
+        reader.variable(LineReader.HISTORY_SIZE, HISTORY_LINES)
                 .variable(LineReader.HISTORY_FILE_SIZE, HISTORY_LINES)
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true) // "!" is a character like any other
                 .option(LineReader.Option.HISTORY_TIMESTAMPED, false)
                 .option(LineReader.Option.HISTORY_REDUCE_BLANKS, false)
-                .option(LineReader.Option.BRACKETED_PASTE, true)
-                .build();
+                .option(LineReader.Option.BRACKETED_PASTE, true);
         history.open(reader, historyFile);
         TerminalConsole console = new TerminalConsole(terminal, reader, history);
         console.tellUnkept("history will not be saved");
@@ -124,12 +117,7 @@ public final class TerminalConsole implements ShellConsole {
 
     @Override
     public void printAbove(String text) {
-        if (reader.isReading()) {
-            reader.printAbove(text);
-            return;
-        }
-        terminal.writer().print(ERASE_LINE + text + "\n");
-        terminal.flush();
+        reader.printAbove(text);
     }
 
     @Override
@@ -144,21 +132,7 @@ public final class TerminalConsole implements ShellConsole {
 
     @Override
     public void showProgress(List<String> lines) {
-        synchronized (progressLock) {
-            if (status == null) {
-                if (lines.isEmpty()) return;
-                status = Status.getStatus(terminal);
-                if (status == null) return; // this terminal cannot
-            }
-            int columns = Math.max(1, terminal.getSize().getColumns() - 1);
-            // Lines that it gives up are left on the screen as they are, so they are emptied first.
-            if (lines.size() < shownLines) status.update(Collections.nCopies(shownLines, AttributedString.EMPTY));
-            shownLines = lines.size();
-            status.update(lines.stream()
-                    .map(line -> new AttributedString(line).columnSubSequence(0, columns))
-                    .map(AttributedString::new)
-                    .toList());
-        }
+        reader.showProgress(lines);
     }
 
     @Override
