@@ -65,7 +65,7 @@ record DownloadServices(
 
         IndexCache indexCache = opened.add(new IndexCache(settings.storeFolder().resolve("indexes")));
         TreeIndexes indexes = new TreeIndexes(indexCache, transfers, owners);
-        HeldTrees held = new HeldTrees(storage.library());
+        HeldTrees held = new HeldTrees(storage.library(), storage.trees());
         TreeSeeder seeder = new TreeSeeder(storage.trees());
         Artifacts artifacts = network.artifacts();
         Trees trees = new Trees(

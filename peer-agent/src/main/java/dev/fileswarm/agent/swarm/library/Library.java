@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.library;
 
+import java.util.stream.Stream;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.ChunkSet;
@@ -120,23 +121,27 @@ public final class Library {
                 .orElseGet(() -> ChunkSet.none(content.layout().chunkCount()));
     }
 
-    /** Returns the holds of a content in the order in which they were added. */
-    public synchronized List<Hold> holds(ContentId content) {
-        return List.copyOf(byContent.getOrDefault(content, Set.of()));
+    /** Returns the holds of a content that a reader in the scope may read, in the order in which they were added. */
+    public synchronized List<Hold> holds(ContentId content, Scope scope) {
+        return readable(byContent.getOrDefault(content, Set.of()), scope).toList();
     }
 
-    /** Returns the sources that are held for a reason, in the order in which they were added. */
-    public synchronized <S extends ContentSource> List<S> sources(Hold.Reason reason, Class<S> type) {
-        return byReason.getOrDefault(reason, Set.of()).stream()
+    /** Returns the sources held for a reason that a reader in the scope may read, in the order in which they were added. */
+    public synchronized <S extends ContentSource> List<S> sources(Hold.Reason reason, Class<S> type, Scope scope) {
+        return readable(byReason.getOrDefault(reason, Set.of()), scope)
                 .map(hold -> type.cast(hold.source()))
                 .toList();
+    }
+
+    private static Stream<Hold> readable(Set<Hold> holds, Scope scope) {
+        return holds.stream().filter(hold -> hold.scope().supplies(scope));
     }
 
     /** Announces which chunks of a content are held. An empty content is announced only as a file. */
     public void announce(ContentId content) {
         synchronized (announcing) {
             ChunkSet held = held(content);
-            if (!held.isEmpty() || holds(content).stream().anyMatch(hold -> hold.reason() == Hold.Reason.FILE))
+            if (!held.isEmpty() || holds(content, Scope.PUBLIC).stream().anyMatch(hold -> hold.reason() == Hold.Reason.FILE))
                 announcements.held(content, held);
             else announcements.gone(content);
         }

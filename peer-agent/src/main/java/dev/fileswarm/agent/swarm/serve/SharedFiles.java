@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.serve;
 
+import dev.fileswarm.agent.base.model.Scope;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ContentId;
@@ -337,7 +338,7 @@ public final class SharedFiles implements AutoCloseable {
 
     /** The files that are shared with this content, in the order in which they came. */
     public List<SharedEntry> sharedAs(ContentId content) {
-        return library.holds(content).stream()
+        return library.holds(content, Scope.PUBLIC).stream()
                 .flatMap(hold -> hold.source() instanceof SharedFile file ? Stream.of(file.entry()) : Stream.empty())
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.library;
 
+import dev.fileswarm.agent.peer.transfer.ContentSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.BlockRun;
@@ -71,6 +72,27 @@ class LibraryTest {
         }
         assertThat(announced).containsExactly("held [0]", "held [0, 1]", "progressed [0, 1]", "held [1]", "gone");
         assertThat(library.find(content.id(), Scope.PUBLIC)).isEmpty();
+    }
+
+    @Test
+    void every_lookup_hides_the_holds_of_other_scopes() throws Exception {
+        Scope readers = new Scope("a".repeat(32));
+        try (PartFile one = partWith("one", FIRST);
+                PartFile other = partWith("other", SECOND)) {
+            Hold open = Hold.of(one);
+            Hold secret = new Hold(Hold.of(other).source(), Hold.Reason.DOWNLOAD, readers);
+            library.add(open);
+            library.add(secret);
+
+            assertThat(library.holds(content.id(), readers)).containsExactly(open, secret);
+            assertThat(library.sources(Hold.Reason.DOWNLOAD, ContentSource.class, readers))
+                    .containsExactly(open.source(), secret.source());
+            for (Scope outsiders : List.of(Scope.PUBLIC, new Scope("b".repeat(32)))) {
+                assertThat(library.holds(content.id(), outsiders)).containsExactly(open);
+                assertThat(library.sources(Hold.Reason.DOWNLOAD, ContentSource.class, outsiders)).containsExactly(open.source());
+                assertThat(library.find(content.id(), outsiders)).contains(open.source());
+            }
+        }
     }
 
     @Test

@@ -19,7 +19,7 @@ public final class Heard implements SharedFilesListener, Library.Announcements {
 
     /** Opens the shared files of a catalogue in the library, in place of those opened before. */
     public SharedFiles open(Catalogue catalogue) {
-        library.sources(Hold.Reason.FILE, SharedFile.class).forEach(file -> library.remove(file.hold()));
+        library.sources(Hold.Reason.FILE, SharedFile.class, Scope.PUBLIC).forEach(file -> library.remove(file.hold()));
         files = new SharedFiles(catalogue, library, this);
         return files;
     }

@@ -29,9 +29,10 @@ public final class HeldTrees {
     private static final int MAX_SEARCHED = 16;
 
     private final Library library;
+private final SharedTrees trees;
 
-    public HeldTrees(Library library) {
-        this.library = library;
+    public HeldTrees(Library library, SharedTrees trees) {
+        this.library = library; this.trees = trees;
     }
 
     /** The version of an artifact that was downloaded to a path. A pushed folder is the user's own, and never counts. */
@@ -41,11 +42,7 @@ public final class HeldTrees {
 
     /** The copy that was downloaded to a path, if its record meets a condition. */
     public Optional<LeasedCopy> downloadedTo(Path target, Predicate<TreeCopy> condition) throws IOException {
-        Path realTarget = target.toRealPath();
-        return library.sources(Hold.Reason.TREE, SharedTree.class).stream()
-                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
-                        && tree.root().equals(realTarget)
-                        && condition.test(tree.copy()))
+        return trees.downloadsAt(target.toRealPath()).stream().filter(tree -> condition.test(tree.copy()))
                 .max(Comparator.comparingInt(tree -> tree.copy().chunks().size()))
                 .flatMap(HeldTrees::lease);
     }
@@ -54,9 +51,8 @@ public final class HeldTrees {
     public List<LeasedCopy> likeliestFor(String artifact, Scope scope) {
         ToLongFunction<SharedTree> rank =
                 tree -> tree.copy().artifact().equals(artifact) ? tree.copy().version() : 0;
-        return library.sources(Hold.Reason.TREE, SharedTree.class).reversed().stream()
-                .filter(tree -> tree.copy().missingSinceMillis() == 0
-                        && tree.copy().scope().supplies(scope))
+        return library.sources(Hold.Reason.TREE, SharedTree.class, scope).reversed().stream()
+                .filter(tree -> tree.copy().missingSinceMillis() == 0)
                 .sorted(Comparator.comparingLong(rank).reversed())
                 .limit(MAX_SEARCHED)
                 .flatMap(tree -> lease(tree).stream())
@@ -73,11 +69,10 @@ public final class HeldTrees {
         for (Path path : request.options().reusePaths()) {
             if (Files.exists(path)) named.add(path.toRealPath());
         }
-        return library.sources(Hold.Reason.TREE, SharedTree.class).stream()
+        return library.sources(Hold.Reason.TREE, SharedTree.class, wanted.scope()).stream()
                 .filter(tree ->
                         named.contains(tree.root()) || tree.copy().artifact().equals(wanted.artifact()))
-                .filter(tree -> tree.copy().scope().supplies(wanted.scope())
-                        && !tree.copy().tree().equals(wanted.id()))
+                .filter(tree -> !tree.copy().tree().equals(wanted.id()))
                 .filter(tree -> !tree.held().isEmpty() && Files.exists(tree.root()))
                 .min(Comparator.comparing((SharedTree tree) -> !named.contains(tree.root()))
                         .thenComparingLong(tree -> Math.abs(tree.copy().version() - wanted.version())))
@@ -90,9 +85,8 @@ public final class HeldTrees {
                 request instanceof FetchRequest.Tree version ? version.tree().artifact() : "";
         List<Path> bases = new ArrayList<>(request.options().reusePaths());
         bases.add(request.target());
-        for (SharedTree tree : library.sources(Hold.Reason.TREE, SharedTree.class)) {
-            TreeCopy copy = tree.copy();
-            if (!copy.scope().isPrivate() || copy.artifact().equals(artifact)) continue;
+        for (TreeCopy copy : trees.privateCopies()) {
+if (copy.artifact().equals(artifact)) continue;
             for (Path base : bases) {
                 if (!overlap(base, Path.of(copy.path()))) continue;
                 throw new AgentException(

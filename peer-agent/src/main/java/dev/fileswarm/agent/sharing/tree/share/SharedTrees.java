@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.service.AgentException;
@@ -33,6 +34,9 @@ public final class SharedTrees implements AutoCloseable {
     private final Library library;
     private final AgentLog notices;
 
+    /** The copies of all scopes, in the order in which they were added. */
+    private final List<SharedTree> served = new CopyOnWriteArrayList<>();
+
     public SharedTrees(Path storeFolder, Library library, AgentLog notices) {
         this.storeFolder = storeFolder;
         this.library = library;
@@ -45,14 +49,14 @@ public final class SharedTrees implements AutoCloseable {
             if (copyFolder.hasRecord()) load(copyFolder).ifPresent(copy -> serve(copy, copyFolder));
             else delete(copyFolder);
         }
-        for (SharedTree tree : served()) {
+        for (SharedTree tree : served) {
             if (isSuperseded(tree)) remove(tree);
         }
     }
 
     /** An agent that ends just after an update has recorded the new version, but not yet deleted the former record. */
     private boolean isSuperseded(SharedTree tree) throws IOException {
-        for (SharedTree other : served()) {
+        for (SharedTree other : served) {
             boolean isRival = other.copy().origin() == TreeCopy.Origin.DOWNLOADED
                     && other.copy().replaces(tree.copy());
             if (isRival && other.folder().savedAt().compareTo(tree.folder().savedAt()) > 0) return true;
@@ -87,50 +91,52 @@ public final class SharedTrees implements AutoCloseable {
         copyFolder.sync();
         List<SharedTree> obsolete;
         synchronized (this) {
-            obsolete = served().stream()
+            obsolete = served.stream()
                     .filter(other -> copy.replaces(other.copy()))
                     .toList();
             copyFolder.save(copy);
             SharedTree tree = new SharedTree(copy, copyFolder, this::heldChanged);
             tree.postponeFirstCheck();
-            tree.holds().forEach(library::serve);
+serve(tree);
         }
         obsolete.forEach(this::remove);
     }
 
     /** The metadata of the newest copy at a path, from which a push can reuse hashes. */
     Optional<TreeMetadata> metadataAt(Path path) {
-        return served().stream()
+        return served.stream()
                 .filter(tree -> tree.copy().path().equals(path.toString())
                         && tree.copy().heldChunks() == null)
                 .max(Comparator.comparingLong(tree -> tree.copy().version()))
                 .map(tree -> tree.folder().metadata());
     }
 
-    /** The copies in the order in which they were added. */
-    private List<SharedTree> served() {
-        return library.sources(Hold.Reason.TREE, SharedTree.class);
+    /** Returns the records of the private copies. */
+    List<TreeCopy> privateCopies() {
+        return served.stream().map(SharedTree::copy).filter(copy -> copy.scope().isPrivate()).toList();
+    }
+
+    /** Returns the copies that were downloaded to a path. */
+    List<SharedTree> downloadsAt(Path path) {
+        return served.stream()
+                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED && tree.root().equals(path))
+                .toList();
     }
 
     /** Whether all of the tree is served from this path. */
     boolean isServed(String treeId, Path path) {
-        return served().stream()
+        return served.stream()
                 .anyMatch(tree -> tree.copy().tree().equals(treeId)
                         && tree.root().equals(path)
                         && tree.held().isComplete());
     }
 
     /** Forgets the copies that were downloaded to a path. */
-    void forgetDownloadsAt(Path path) {
-        for (SharedTree tree : served()) {
-            if (tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
-                    && tree.root().equals(path)) remove(tree);
-        }
-    }
+    void forgetDownloadsAt(Path path) { downloadsAt(path).forEach(this::remove); }
 
     /** Whether a word of {@code withdraw} names a copy. */
     public boolean has(String word) {
-        return served().stream().anyMatch(tree -> tree.copy().isNamedBy(word));
+        return served.stream().anyMatch(tree -> tree.copy().isNamedBy(word));
     }
 
     /**
@@ -139,7 +145,7 @@ public final class SharedTrees implements AutoCloseable {
      */
     public List<Share> withdraw(List<String> words) {
         List<Share> withdrawn = new ArrayList<>();
-        for (SharedTree tree : served()) {
+        for (SharedTree tree : served) {
             TreeCopy copy = tree.copy();
             Predicate<String> names =
                     copy.origin() == TreeCopy.Origin.SNAPSHOT ? copy::isNamedExactlyBy : copy::isNamedBy;
@@ -152,7 +158,7 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Returns the copies in which a changed file has been noticed. */
     public List<Share> changed() {
-        return served().stream()
+        return served.stream()
                 .filter(tree -> tree.changedFile().isPresent())
                 .map(SharedTrees::shareOf)
                 .toList();
@@ -167,7 +173,7 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Fails if the words name a snapshot, which {@link #withdraw} has left alone. */
     public void requireNoSnapshot(List<String> words) throws AgentException {
-        for (SharedTree tree : served()) {
+        for (SharedTree tree : served) {
             TreeCopy copy = tree.copy();
             if (words.stream().noneMatch(copy::isNamedBy)) continue;
             throw new AgentException(
@@ -179,7 +185,7 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Says what has happened to the files from which a version was pushed; empty if they are intact, or if it was not. */
     public Optional<String> changeSincePush(String reference) {
-        return served().stream()
+        return served.stream()
                 .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED
                         && tree.copy().isNamedExactlyBy(reference))
                 .flatMap(tree -> tree.copy().missingSinceMillis() != 0
@@ -189,14 +195,14 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     public int countPushed() {
-        return (int) served().stream()
+        return (int) served.stream()
                 .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED)
                 .count();
     }
 
     /** The name under which notices mention the index or the body of a tree. */
     public Optional<String> nameOf(ContentId content) {
-        for (SharedTree tree : served()) {
+        for (SharedTree tree : served) {
             if (tree.content().equals(content)) return Optional.of(tree.copy().reference());
             if (tree.metadata().stream().anyMatch(source -> source.content().equals(content)))
                 return Optional.of("the index of " + tree.copy().reference());
@@ -210,7 +216,7 @@ public final class SharedTrees implements AutoCloseable {
      * @param evenIfNotDue whether to check the files of a large tree too, which is otherwise done rarely
      */
     public void recheck(boolean evenIfNotDue) {
-        for (SharedTree tree : served()) {
+        for (SharedTree tree : served) {
             try {
                 if (trackPresence(tree)) tree.maintain(evenIfNotDue);
             } catch (IOException | UncheckedIOException e) {
@@ -240,7 +246,7 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     private synchronized void replace(SharedTree tree, TreeCopy changed) throws IOException {
-        if (!served().contains(tree)) return;
+        if (!served.contains(tree)) return;
         tree.folder().save(changed);
         stopServing(tree);
         serve(changed, tree.folder());
@@ -248,7 +254,7 @@ public final class SharedTrees implements AutoCloseable {
 
     private void remove(SharedTree tree) {
         synchronized (this) {
-            if (!served().contains(tree)) return;
+            if (!served.contains(tree)) return;
 
             stopServing(tree);
         }
@@ -265,11 +271,17 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     private void serve(TreeCopy copy, CopyFolder copyFolder) {
-        new SharedTree(copy, copyFolder, this::heldChanged).holds().forEach(library::serve);
+        serve(new SharedTree(copy, copyFolder, this::heldChanged));
+    }
+
+    private void serve(SharedTree tree) {
+        served.add(tree);
+        tree.holds().forEach(library::serve);
     }
 
     private void stopServing(SharedTree tree) {
-        tree.holds().forEach(library::withdraw);
+served.remove(tree);
+tree.holds().forEach(library::withdraw);
         tree.close();
     }
 
@@ -291,6 +303,6 @@ public final class SharedTrees implements AutoCloseable {
 
     @Override
     public void close() {
-        served().forEach(SharedTree::close);
+        served.forEach(SharedTree::close);
     }
 }
