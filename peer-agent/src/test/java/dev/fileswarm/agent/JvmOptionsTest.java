@@ -1,32 +1,78 @@
 package dev.fileswarm.agent;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Method;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import java.lang.classfile.ClassFile;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** Checks the names that no compiler sees. The JVM ignores a pattern that matches nothing, so a renamed method would only become slow. */
 class JvmOptionsTest {
-    /** The JVM ignores a pattern that matches nothing, so a renamed method would only become slow. */
-    @Test
-    void the_methods_that_the_launcher_compiles_early_exist() throws Exception {
-        String options = Files.readString(Path.of("../packaging/lib/jvm/transfer.args"));
-        List<MatchResult> patterns = Pattern.compile("(dev\\.fileswarm[\\w.]+)::(\\w+|\\*)")
-                .matcher(options)
-                .results()
-                .toList();
+    private static final List<Path> CLASS_FOLDERS =
+            List.of(Path.of("target/classes"), Path.of("target/test-classes"), Path.of(URI.create("jrt:/java.base")));
 
-        assertThat(patterns).isNotEmpty();
-        for (MatchResult pattern : patterns) {
-            Class<?> type = Class.forName(pattern.group(1), false, getClass().getClassLoader());
-            if (!pattern.group(2).equals("*"))
-                assertThat(type.getDeclaredMethods())
-                        .extracting(Method::getName)
-                        .contains(pattern.group(2));
+    static Stream<String> methodPatterns() throws IOException {
+        return find("-XX:CompileCommand=\\w+,([^,\\s]+)", Path.of("../packaging/lib/jvm")).stream().distinct();
+    }
+
+    @ParameterizedTest
+    @MethodSource("methodPatterns")
+    void each_compile_command_matches_a_method(String pattern) throws IOException {
+        String[] classAndMethod = pattern.split("::", 2);
+        List<String> methods = new ArrayList<>();
+        for (Path file : classFiles(classAndMethod[0]))
+            ClassFile.of().parse(file).methods().forEach(method -> methods.add(method.methodName().stringValue()));
+
+        assertThat(methods).as(pattern).anyMatch(name -> matches(classAndMethod[1], name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pom.xml", "src/main/resources", "../packaging", "../benchmarks", "../docs/reference"})
+    void the_classes_named_in_scripts_and_settings_exist(Path place) throws IOException {
+        List<String> names = find("(dev\\.fileswarm\\.agent[a-z.]*\\.[A-Z]\\w*)", place);
+
+        assertThat(names).isNotEmpty();
+        for (String name : names) assertThat(classFiles(name)).as(name).isNotEmpty();
+    }
+
+    /** Returns the first group of each match in a file, or in the files below a folder. */
+    private static List<String> find(String regex, Path place) throws IOException {
+        Pattern pattern = Pattern.compile(regex);
+        List<String> found = new ArrayList<>();
+        for (Path file : filesIn(place))
+            pattern.matcher(Files.readString(file, ISO_8859_1)).results().forEach(match -> found.add(match.group(1)));
+        return found;
+    }
+
+    private static List<Path> classFiles(String pattern) throws IOException {
+        String path = pattern.replace('.', '/');
+        List<Path> found = new ArrayList<>();
+        for (Path root : CLASS_FOLDERS) {
+            for (Path file : filesIn(root.resolve(path).getParent())) {
+                if (matches(path + ".class", root.relativize(file).toString())) found.add(file);
+            }
         }
+        return found;
+    }
+
+    private static List<Path> filesIn(Path place) throws IOException {
+        if (!Files.exists(place)) return List.of();
+        try (Stream<Path> paths = Files.walk(place)) {
+            return paths.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private static boolean matches(String glob, String name) {
+        return name.matches(Pattern.quote(glob).replace("*", "\\E.*\\Q"));
     }
 }
