@@ -72,6 +72,16 @@ class OffersTest {
         return items.stream().map(item -> item.path("name").asString()).toList();
     }
 
+    /** As a search field sends it, into which nothing was typed. */
+    @Test
+    void a_search_for_nothing_finds_all() {
+        TestPeer ann = peer("ann");
+        offer(ann, offer(TestContents.fresh(10), "film.mkv"), offer(TestContents.fresh(20), "notes")).is(200);
+
+        assertThat(names(all(api(), "/api/v1/offers?q=&owner=" + ann.name(), 1))).containsExactly("film.mkv", "notes");
+        assertThat(api().get("/api/v1/offers?q=&limit=2").is(200).json().path("items")).hasSize(2);
+    }
+
     @Test
     void an_offer_is_listed_with_what_its_id_says() {
         TestPeer ann = peer("Ann");

@@ -70,10 +70,4 @@ class ParametersTest {
         for (String list : new String[] {"offers", "peers", "contents", "messages", "blocks"})
             api.get("/api/v1/" + list + "?after=").isProblem(400, "validation-failed");
     }
-
-    /** As a search field sends it, into which nothing was typed. */
-    @Test
-    void a_search_for_nothing_finds_all() {
-        api.get("/api/v1/offers?q=&limit=1").is(200);
-    }
 }
