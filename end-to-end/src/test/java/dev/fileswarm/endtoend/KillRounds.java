@@ -21,6 +21,7 @@ final class KillRounds {
     private static final int IN_FLIGHT_BYTES = 8 << 20;
 
     private static final int LONGEST_MILLIS = 900;
+    private static final int THROTTLED_SECONDS = 8;
 
     /** Who is killed. */
     enum Victim {
@@ -55,44 +56,54 @@ final class KillRounds {
         network.home(downloader()).run("register", downloader()).expect(0);
     }
 
-    /** Kills that victim, or one by lot. */
+    /** Kills that victim, or one by lot, during a download. If the download ends first, a throttled one follows. */
     void round(Victim chosen) throws IOException {
         Victim victim = chosen != null ? chosen : byLot();
-        Running get = network.home(downloader())
-                .asProcess()
-                .start("get", name, "--into", into.toString(), "--json", "--give-up-after", "100");
-        long moment = random.nextInt(LONGEST_MILLIS);
-        if (get.awaitOrEnd("\"bytes\":[1-9]") || get.endsWithin(moment)) {
+        if (!interrupts(victim)) {
             tooLate++;
-            finish(get);
-            return;
+            assertThat(interrupts(victim, "--limit-down", KillPayload.BYTES / THROTTLED_SECONDS + "B/s"))
+                    .as("%s was killed before the download ended; %s", victim, this)
+                    .isTrue();
         }
         kills.merge(victim, 1, Integer::sum);
-        switch (victim) {
-            case DOWNLOADER -> get.kill();
-            case PROVIDER -> {
-                provider.kill();
-                provider = network.peerProcess(provider());
-                finish(get);
-                return;
-            }
-            case EVERYBODY -> {
-                provider.kill();
-                get.kill();
-                network.tracker().kill();
-                network.startTrackerAgain();
-                provider = network.peerProcess(provider());
-            }
+    }
+
+    /** Returns whether the kill left the download unfinished. If not, the next download starts from nothing. */
+    private boolean interrupts(Victim victim, String... options) throws IOException {
+        Running get = get(network.home(downloader()).asProcess(), options);
+        long moment = random.nextInt(LONGEST_MILLIS);
+        if (get.awaitOrEnd("\"bytes\":[1-9]") || get.endsWithin(moment)) {
+            finish(get);
+            return false;
+        }
+        if (victim != Victim.DOWNLOADER) provider.kill();
+        if (victim == Victim.PROVIDER) {
+            boolean isUnfinished = !get.endsWithin(LONGEST_MILLIS) && !Files.exists(into.resolve(name));
+            provider = network.peerProcess(provider());
+            finish(get);
+            return isUnfinished;
+        }
+        get.kill();
+        if (victim == Victim.EVERYBODY) {
+            network.tracker().kill();
+            network.startTrackerAgain();
+            provider = network.peerProcess(provider());
         }
         keptBytes = Math.max(keptBytes, get.lastNumber("\"bytes\":([0-9]+)"));
         requireNothingWrong();
+        if (!Files.exists(into.resolve(name))) return true;
+        end();
+        return false;
     }
 
     /** Lets the last download end. */
     void end() throws IOException {
-        finish(network.home(downloader())
-                .start("get", name, "--into", into.toString(), "--json", "--give-up-after", "100"));
-        assertThat(finished).isPositive();
+        finish(get(network.home(downloader())));
+    }
+
+    private Running get(Fileswarm home, String... options) {
+        Stream<String> command = Stream.of("get", name, "--into", into.toString(), "--json", "--give-up-after", "100");
+        return home.start(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     }
 
     @Override

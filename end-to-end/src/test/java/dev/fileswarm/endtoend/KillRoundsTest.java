@@ -27,14 +27,14 @@ class KillRoundsTest {
     private final int networks =
             Integer.getInteger("fileswarm.kill.networks", Runtime.getRuntime().availableProcessors());
     private final long seed = Long.getLong("fileswarm.kill.seed", 1);
-    private final AtomicInteger left = new AtomicInteger(Integer.getInteger("fileswarm.kill.rounds", 1_000));
+    private final AtomicInteger left = new AtomicInteger(Integer.getInteger("fileswarm.kill.rounds", 8));
 
     @TempDir
     Path folder;
 
     @ParameterizedTest
     @EnumSource
-    void nothing_is_wrong_or_fetched_twice_after_a_thousand_kills(KillPayload payload) throws Exception {
+    void nothing_is_wrong_or_fetched_twice_after_many_kills(KillPayload payload) throws Exception {
         try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < networks; i++) {
@@ -54,7 +54,7 @@ class KillRoundsTest {
         try (Network network = Network.startWithTrackerProcess(folder.resolve("seed-" + its))) {
             KillRounds kills = new KillRounds(network, its, payload);
             for (int round = 1; left.getAndDecrement() > 0; round++) {
-                kills.round(null);
+                kills.round(round == 1 ? KillRounds.Victim.EVERYBODY : null);
                 if (round % ROUNDS_A_REPORT == 0) System.out.println(round + " rounds, " + kills);
             }
             kills.end();

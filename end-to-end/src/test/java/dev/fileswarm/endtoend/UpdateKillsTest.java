@@ -18,6 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 class UpdateKillsTest {
     private static final int FILES = 1_000;
 
+/** For updates that end before their kill. */
+private static final int SPARE_ROUNDS = 10;
+
     @TempDir
     Path folder;
 
@@ -47,13 +50,16 @@ class UpdateKillsTest {
             receiver.run("get", publisher + "/app:v1", "-o", target.toString()).expect(0);
 
             Random random = new Random(count);
-            for (int round = 0; round < count; round++) {
+            boolean wasKilledHalfway = false;
+            for (int round = 0; round < count || !wasKilledHalfway; round++) {
+                assertThat(round).as("rounds without a kill during the replacement").isLessThan(count + SPARE_ROUNDS);
                 int next = (round + 1) % 2;
                 String[] get = {"get", publisher + "/app:v" + (next + 1), "-o", target.toString()};
                 Running update = receiver.asProcess().start(get);
                 if (round % 2 == 0) awaitFirstFile(update, versions.get(next), target);
                 else update.endsWithin(random.nextInt(3_000));
                 update.kill();
+wasKilledHalfway |= round % 2 == 0 && update.awaitExit() != 0;
 
                 assertEachFileIsOfOneVersion(target, versions);
                 receiver.run(get).expect(0);
