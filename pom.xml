@@ -67,8 +67,8 @@
         <license-maven-plugin.version>2.7.0</license-maven-plugin.version>
         <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
 
-        <!-- Tests tagged "long" run under -Plong only. -->
-        <excluded.test.groups>long</excluded.test.groups>
+        <!-- The tier to run, as a JUnit tag expression. The profiles slow, all and long change it. -->
+        <test.tags>!slow</test.tags>
         <!-- Whether randomized tests run with all of their seeds. -->
         <test.long>false</test.long>
         <test.jvm.options>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED --add-opens=java.base/sun.nio.fs=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.options>
@@ -79,8 +79,6 @@
         <test.startup.options>-XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.startup.options>
         <!-- A container of it is what the store's tests run on under -Pmongodb. -->
         <test.mongodb.image/>
-        <!-- -Dlint.skip leaves out Error Prone, NullAway and the check of their exemption list. -->
-        <lint.skip>false</lint.skip>
     </properties>
 
     <dependencyManagement>
@@ -249,7 +247,7 @@
                     <version>${maven-surefire-plugin.version}</version>
                     <configuration>
                         <argLine>${test.jvm.options} ${test.compiler.options}</argLine>
-                        <excludedGroups>${excluded.test.groups}</excludedGroups>
+                        <groups>${test.tags}</groups>
                         <trimStackTrace>false</trimStackTrace>
                         <statelessTestsetInfoReporter>
                             <disable>${test.quiet}</disable>
@@ -265,7 +263,7 @@
                     <version>${maven-surefire-plugin.version}</version>
                     <configuration>
                         <argLine>${test.jvm.options} ${test.compiler.options}</argLine>
-                        <excludedGroups>${excluded.test.groups}</excludedGroups>
+                        <groups>${test.tags}</groups>
                         <trimStackTrace>false</trimStackTrace>
                         <statelessTestsetInfoReporter>
                             <disable>${test.quiet}</disable>
@@ -396,12 +394,10 @@
                         <executions>
                             <execution>
                                 <id>lint</id>
-                                <phase>verify</phase>
                                 <goals>
                                     <goal>exec</goal>
                                 </goals>
                                 <configuration>
-                                    <skip>${lint.skip}</skip>
                                     <executable>java</executable>
                                     <arguments>
                                         <argument>@${project.basedir}/build/lint/jvm.args</argument>
@@ -418,7 +414,7 @@
                 </plugins>
             </build>
         </profile>
-        <!-- In every module: Error Prone and NullAway. A build with -DskipTests, such as the launcher's, does not download them. -->
+        <!-- In every module: Error Prone and NullAway, for .ci/lint. A build with -DskipTests, such as the launcher's, does not download them. -->
         <profile>
             <id>lint</id>
             <activation>
@@ -449,12 +445,10 @@
                         <executions>
                             <execution>
                                 <id>lint</id>
-                                <phase>verify</phase>
                                 <goals>
                                     <goal>exec</goal>
                                 </goals>
                                 <configuration>
-                                    <skip>${lint.skip}</skip>
                                     <executable>java</executable>
                                     <classpathScope>test</classpathScope>
                                     <includePluginDependencies>true</includePluginDependencies>
@@ -473,48 +467,43 @@
                 </plugins>
             </build>
         </profile>
+        <!-- The tests that `mvn verify` leaves out. -->
+        <profile>
+            <id>slow</id>
+            <properties>
+                <test.tags>slow</test.tags>
+            </properties>
+        </profile>
+        <!-- Both tiers. A test that -Dtest or -Dit.test names also runs whatever its tier. -->
+        <profile>
+            <id>all</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <test.tags/>
+            </properties>
+        </profile>
+        <profile>
+            <id>named-end-to-end-test</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <test.tags/>
+            </properties>
+        </profile>
+        <!-- Both tiers, with hours of seeds, kills and fuzzing. It adds no test of its own. -->
         <profile>
             <id>long</id>
             <properties>
-                <excluded.test.groups />
+                <test.tags/>
                 <test.long>true</test.long>
             </properties>
-        </profile>
-        <!-- `mvn -q -T2 test -Pquick` is the first answer: the tracker's main operations and the agent's faster packages. -->
-        <profile>
-            <id>quick</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <includes>
-                                <include>**/tracker/shared/*Test.java</include>
-                                <include>**/tracker/**/ContractTest.java</include>
-                                <include>**/tracker/**/MessagesTest.java</include>
-                                <include>**/tracker/**/OffersTest.java</include>
-                                <include>**/tracker/**/PeersTest.java</include>
-                                <include>**/agent/**/*Test.java</include>
-                            </includes>
-                            <excludes>
-                                <exclude>**/agent/artifact/**</exclude>
-                                <exclude>**/agent/cli/**</exclude>
-                                <exclude>**/agent/daemon/**</exclude>
-                                <exclude>**/agent/download/**</exclude>
-                                <exclude>**/agent/gateway/**</exclude>
-                                <exclude>**/agent/hub/**</exclude>
-                                <exclude>**/agent/page/**</exclude>
-                                <exclude>**/agent/simulate/**</exclude>
-                                <exclude>**/agent/store/**</exclude>
-                                <exclude>**/agent/transfer/**</exclude>
-                                <exclude>**/agent/transport/**</exclude>
-                                <exclude>**/agent/tree/**</exclude>
-                                <exclude>**/*FuzzTest.java</exclude>
-                            </excludes>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
         <profile>
             <id>mongodb</id>

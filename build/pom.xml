@@ -9,12 +9,7 @@
     <artifactId>fileswarm-build</artifactId>
     <packaging>pom</packaging>
     <name>Fileswarm build checks</name>
-    <description>Checks the format of every source file, first thing in the build.</description>
-
-    <properties>
-        <!-- check: fail on a file that is not formatted; write: format it. -->
-        <format>check</format>
-    </properties>
+    <description>Checks or writes the format of every Java source file.</description>
 
     <dependencies>
         <dependency>
@@ -23,51 +18,52 @@
         </dependency>
     </dependencies>
 
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>exec-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>format</id>
-                        <phase>validate</phase>
-                        <goals>
-                            <goal>exec</goal>
-                        </goals>
-                        <configuration>
-                            <!-- Run by the toolchain's JDK: the formatter parses with the compiler of the JDK that runs it. -->
-                            <executable>java</executable>
-                            <arguments>
-                                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
-                                <!-- The run is too short for C2 to pay off. -->
-                                <argument>-XX:TieredStopAtLevel=1</argument>
-                                <argument>-XX:+UseParallelGC</argument>
-                                <argument>-classpath</argument>
-                                <classpath />
-                                <argument>${project.basedir}/FormatSources.java</argument>
-                                <argument>${format}</argument>
-                                <argument>${project.basedir}/..</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
-
     <profiles>
-        <!-- The first answer does not wait for the format check. -->
+        <!-- -Dformat=check fails on a file that is not formatted, and -Dformat=write formats it. -->
         <profile>
-            <id>quick</id>
-            <properties>
-                <exec.skip>true</exec.skip>
-            </properties>
+            <id>format</id>
+            <activation>
+                <property>
+                    <name>format</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>exec-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>format</id>
+                                <phase>validate</phase>
+                                <goals>
+                                    <goal>exec</goal>
+                                </goals>
+                                <configuration>
+                                    <!-- Run by the toolchain's JDK: the formatter parses with the compiler of the JDK that runs it. -->
+                                    <executable>java</executable>
+                                    <arguments>
+                                        <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
+                                        <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
+                                        <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
+                                        <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
+                                        <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
+                                        <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
+                                        <!-- The run is too short for C2 to pay off. -->
+                                        <argument>-XX:TieredStopAtLevel=1</argument>
+                                        <argument>-XX:+UseParallelGC</argument>
+                                        <argument>-classpath</argument>
+                                        <classpath />
+                                        <argument>${project.basedir}/FormatSources.java</argument>
+                                        <argument>${format}</argument>
+                                        <argument>${project.basedir}/..</argument>
+                                    </arguments>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

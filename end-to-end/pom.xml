@@ -94,6 +94,7 @@
                                 <fileswarm.executable>${launcher.executable}</fileswarm.executable>
                                 <fileswarm.preparation>${launcher.preparation}</fileswarm.preparation>
                                 <fileswarm.processes>${launcher.always}</fileswarm.processes>
+                                <fileswarm.test.long>${test.long}</fileswarm.test.long>
                             </systemPropertyVariables>
                             <environmentVariables>
                                 <FILESWARM_JAVA_OPTS>${launcher.jvm.options}</FILESWARM_JAVA_OPTS>

@@ -12,10 +12,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rollouts in batches on six machines, judged by the log that their hooks write. */
+@Tag("slow")
 class BatchRolloutTest {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3", "node-4", "node-5", "node-6");
 

@@ -39,7 +39,6 @@ final class Browser implements AutoCloseable {
 
     private static final int PHONE_WIDTH = 390;
     private static final int DESKTOP_WIDTH = 1440;
-    private static final boolean CHECKS_ALL_VARIANTS = SCREENSHOTS != null || Boolean.getBoolean("fileswarm.processes");
 
     private static final String FIND_VIOLATIONS = """
             const [done] = arguments;
@@ -253,17 +252,17 @@ final class Browser implements AutoCloseable {
     }
 
     /**
-     * Checks the current view on a dark phone and a light desktop: axe-core finds no violation, nothing scrolls sideways, and no
-     * script has failed. {@code -Plong} adds the other two combinations. Leaves the browser wide and light.
+     * Checks the current view on a phone and a desktop, in both themes: axe-core finds no violation, nothing scrolls sideways, and no
+     * script has failed. Leaves the browser wide and light.
      *
      * @param name names the view in failures and screenshots
      */
     void assertPresentable(String name) throws IOException {
         loadAxe();
-        if (CHECKS_ALL_VARIANTS) {
-            assertPresentable(name, PHONE_WIDTH, Theme.LIGHT);
-            assertPresentable(name, DESKTOP_WIDTH, Theme.DARK);
-        }
+
+        assertPresentable(name, PHONE_WIDTH, Theme.LIGHT);
+        assertPresentable(name, DESKTOP_WIDTH, Theme.DARK);
+
         assertPresentable(name, PHONE_WIDTH, Theme.DARK);
         assertPresentable(name, DESKTOP_WIDTH, Theme.LIGHT);
         assertThat(consoleErrors()).as("console errors in %s", name).isEmpty();

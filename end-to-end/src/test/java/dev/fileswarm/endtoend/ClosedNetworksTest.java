@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Machines that can only connect out. Each advertises the tracker's port instead of its own, so that every connection to it fails.
  * {@code benchmarks/nat} uses real NAT. The tracker is not shared, because {@code doctor} tries all online members.
  */
+@Tag("slow")
 class ClosedNetworksTest {
     private static Tracker tracker;
 

@@ -3,12 +3,10 @@ package dev.fileswarm.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** CI runs the demo from the archive, in {@code .ci/test-package}. */
-@Tag("long")
+@WithProcesses
 class DemoTest {
     @TempDir
     Path folder;

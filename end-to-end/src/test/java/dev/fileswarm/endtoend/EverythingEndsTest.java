@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
+@Tag("slow")
 class EverythingEndsTest {
     private static final int MEBIBYTE = 1 << 20;
 
@@ -45,7 +46,6 @@ class EverythingEndsTest {
     }
 
     @Test
-    @Tag("long")
     void a_killed_tracker_knows_everything_it_acknowledged_when_it_is_back() throws IOException {
         Path file = offered("kept.bin", MEBIBYTE, 1);
 

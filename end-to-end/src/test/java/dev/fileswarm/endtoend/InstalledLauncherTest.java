@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher of the packages, with a Java that prints its arguments and a training that only writes the cache files. */
+@Tag("slow")
 class InstalledLauncherTest {
     private static final Path PACKAGING =
             Path.of(System.getProperty("fileswarm.launcher")).resolveSibling("packaging");

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class JoinTest {
     /** As well formed as that of the tracker. */
     private static final String ANOTHERS_SECRET = "AAAAAAAAAAAAAAAAAAAAAAAAG9qf";

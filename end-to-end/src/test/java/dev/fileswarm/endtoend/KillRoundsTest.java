@@ -8,7 +8,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * kill, so a network for each processor goes through rounds of its own, with seeds that follow each other.
  * -Dtest.jvm.options="-Dfileswarm.kill.rounds=… -Dfileswarm.kill.seed=… -Dfileswarm.kill.networks=…"
  */
-@Tag("long")
+@WithProcesses
 @Isolated("uses every processor")
 class KillRoundsTest {
     private static final int ROUNDS_A_REPORT = 50;
@@ -27,7 +26,8 @@ class KillRoundsTest {
     private final int networks =
             Integer.getInteger("fileswarm.kill.networks", Runtime.getRuntime().availableProcessors());
     private final long seed = Long.getLong("fileswarm.kill.seed", 1);
-    private final AtomicInteger left = new AtomicInteger(Integer.getInteger("fileswarm.kill.rounds", 8));
+    private final AtomicInteger left =
+            new AtomicInteger(Integer.getInteger("fileswarm.kill.rounds", TestSize.of(6, 1_000)));
 
     @TempDir
     Path folder;

@@ -8,22 +8,23 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Files larger than any memory that the agents are given; the launcher gives them 256 MiB of heap. */
-@Tag("long")
+@WithProcesses
 class LargeFileTest {
-    private static final long SIZE = 8L << 30;
+    /** Offsets beyond 32 bits. */
+    private static final long SIZE = (long) TestSize.of(5, 8) << 30;
+
     private static final long MAX_RESIDENT_KIB = 400 * 1024;
 
     @TempDir
     Path folder;
 
     @Test
-    void a_file_of_eight_gibibytes_goes_through_agents_that_stay_small() throws IOException {
+    void a_file_of_several_gibibytes_goes_through_agents_that_stay_small() throws IOException {
         Path file = folder.resolve("large.bin");
         makeLarge(file);
         Path into = Files.createDirectory(folder.resolve("into"));

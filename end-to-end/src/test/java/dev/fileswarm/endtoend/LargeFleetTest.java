@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What agents hear from a tracker with more than 100 event streams. */
+@Tag("slow")
 class LargeFleetTest {
     private final List<Stream<String>> streams = new ArrayList<>();
     private Network network;

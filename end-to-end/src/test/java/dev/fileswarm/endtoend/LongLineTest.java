@@ -6,14 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /** A download over a line of 50 ms that loses one packet in a hundred, where TCP with the usual congestion control crawls. */
-@Tag("long")
+@WithProcesses
 @Isolated("the choice of transport depends on measured rates")
 class LongLineTest {
     private static final int BYTES = 24 << 20;

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -75,6 +76,7 @@ class MainJobTest {
     }
 
     @Test
+    @Tag("slow")
     void the_logs_of_both_agents_say_which_transport_carried_how_much() throws Exception {
         network.home("mira").run("register", "mira").expect(0);
         network.home("milo").run("register", "milo").expect(0);

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,6 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Real agents mirror a stand-in for the hub. Each test has its own repository, and a test that stops a mirror has its own mirror. */
 @ExtendWith(SharedTracker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class MirrorTest {
     private static final int HALF = 600_000;
     private static final byte[] WEIGHTS = random(2 * HALF, 1);

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The agent's metrics and readiness, and the alert rules. */
 @ExtendWith(SharedTracker.class)
+@Tag("slow")
 class MonitoringTest {
     private static final Path RULES = Path.of("../packaging/prometheus");
     private static final HttpClient HTTP =

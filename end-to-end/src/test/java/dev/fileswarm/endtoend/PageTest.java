@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -16,6 +17,7 @@ import org.openqa.selenium.WebElement;
 
 /** Pete does everything on the agent's page, and Paula is at a terminal. One browser goes through every view. */
 @Order(1) // among the longest classes, so it starts first
+@Tag("slow")
 class PageTest {
     private static final String FILM =
             "paula's <b>film 東京物語 – Директорская версия with a very long name (restored).mkv";

@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Owners' keys, writer keys and pins, at a closed tracker with a real subscriber. */
+@Tag("slow")
 class PublisherKeysTest {
     private static final String WRITER_KEY = "FILESWARM_WRITER_KEY";
     private static final String JOIN_LINK = "FILESWARM_JOIN_LINK";

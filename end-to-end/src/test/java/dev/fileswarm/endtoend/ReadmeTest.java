@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the sessions that the README and docs/reference/rest-api.md show. */
 @ExtendWith(SharedTracker.class)
+@Tag("slow")
 class ReadmeTest {
     private static final Path README = Path.of(System.getProperty("fileswarm.launcher"))
             .resolveSibling("README.md")

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The last good version, as a real tracker derives it from a real subscriber's reports. */
 @ExtendWith(SharedTracker.class)
+@Tag("slow")
 class RollbackTest {
     @TempDir
     Path folder;

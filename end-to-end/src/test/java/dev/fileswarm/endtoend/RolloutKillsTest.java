@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A subscriber, the publisher and the tracker are killed in mid-rollout, while a reader checks that {@code current} is whole. */
 @Order(2) // long, so it starts early, but after the start-up cache is recorded
+@Tag("slow")
 class RolloutKillsTest {
     private static final List<String> NAMES = List.of("kim", "kay-1", "kay-2");
     private static final List<String> SUBSCRIBERS = NAMES.subList(1, NAMES.size());
@@ -43,9 +44,8 @@ class RolloutKillsTest {
     }
 
     @Test
-    @Tag("long")
     void nor_does_a_kill_at_any_moment() throws Exception {
-        rounds(30);
+        rounds(TestSize.of(6, 30));
     }
 
     private void rounds(int count) throws Exception {

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two trackers on one store, and peers that know both. */
 @EnabledIfEnvironmentVariable(named = GivenStore.VARIABLE, matches = ".+")
+@Tag("slow")
 class SeveralTrackersOnGivenStoreTest {
     private static final int LEASE_SECONDS = 30;
 

@@ -13,6 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Machines in sites. The exact number of copies depends on timing, so the agent's simulation tests check that. */
 @NullMarked
 @ExtendWith(SharedTracker.class)
+@Tag("slow")
 class SitesTest {
     private static final int BYTES = 4 << 20;
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(SharedTracker.class)
 @Order(0) // records the cache that speeds up the other classes
+@Tag("slow")
 class StartUpCacheTest {
     /** Later processes use this cache if it works, which halves their cost. It takes a tenth of the time of a full training. */
     @Test

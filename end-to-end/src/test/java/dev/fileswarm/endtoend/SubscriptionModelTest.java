@@ -14,12 +14,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  * once. The disk is filled only where a tmpfs can be mounted.
  */
 @ExtendWith(SharedTracker.class)
+@Tag("slow")
 class SubscriptionModelTest {
     private static final List<String> FILES = List.of("name", "conf", "lib/code", "lib/data");
 
@@ -69,11 +71,14 @@ class SubscriptionModelTest {
         play(tracker, 1, 2);
     }
 
-    @Tag("long")
     @ParameterizedTest
-    @ValueSource(longs = {2, 3, 4, 5})
+    @MethodSource("furtherSeeds")
     void the_same_holds_for_long_lives(long seed, Tracker tracker) throws Exception {
-        play(tracker, seed, 8);
+        play(tracker, seed, TestSize.of(4, 8));
+    }
+
+    static LongStream furtherSeeds() {
+        return LongStream.rangeClosed(2, TestSize.of(2, 5));
     }
 
     private void play(Tracker tracker, long seed, int rounds) throws Exception {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.openqa.selenium.WebElement;
 /** The tracker's page in Chromium. The tests share one browser, one tracker and one agent, and each adds its own data. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1) // among the longest classes, so it starts first
+@Tag("slow")
 class TrackerPageTest {
     private static final String ROW = ".table-row";
 

@@ -15,11 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A receiver is killed while it updates a folder back and forth between two versions. */
 @ExtendWith(SharedTracker.class)
+@Tag("slow")
 class UpdateKillsTest {
     private static final int FILES = 1_000;
 
-/** For updates that end before their kill. */
-private static final int SPARE_ROUNDS = 10;
+    /** For updates that end before their kill. */
+    private static final int SPARE_ROUNDS = 10;
 
     @TempDir
     Path folder;
@@ -31,9 +32,8 @@ private static final int SPARE_ROUNDS = 10;
     }
 
     @Test
-    @Tag("long")
     void so_does_a_kill_at_any_moment(Tracker tracker) throws IOException {
-        rounds(tracker, 30);
+        rounds(tracker, TestSize.of(4, 30));
     }
 
     /** Even rounds kill once the first file has been replaced, and odd ones at a random moment. */
@@ -52,14 +52,16 @@ private static final int SPARE_ROUNDS = 10;
             Random random = new Random(count);
             boolean wasKilledHalfway = false;
             for (int round = 0; round < count || !wasKilledHalfway; round++) {
-                assertThat(round).as("rounds without a kill during the replacement").isLessThan(count + SPARE_ROUNDS);
+                assertThat(round)
+                        .as("rounds without a kill during the replacement")
+                        .isLessThan(count + SPARE_ROUNDS);
                 int next = (round + 1) % 2;
                 String[] get = {"get", publisher + "/app:v" + (next + 1), "-o", target.toString()};
                 Running update = receiver.asProcess().start(get);
                 if (round % 2 == 0) awaitFirstFile(update, versions.get(next), target);
                 else update.endsWithin(random.nextInt(3_000));
                 update.kill();
-wasKilledHalfway |= round % 2 == 0 && update.awaitExit() != 0;
+                wasKilledHalfway |= round % 2 == 0 && update.awaitExit() != 0;
 
                 assertEachFileIsOfOneVersion(target, versions);
                 receiver.run(get).expect(0);

@@ -4,14 +4,16 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Marks a costly class that runs only when every command is a process: under {@code -Plong}, and on the archive in CI.
- * {@code .ci/run} must name the class.
+ * {@code .ci/run} must name the class, and fails otherwise.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
+@Tag("slow")
 @EnabledIfSystemProperty(
         named = "fileswarm.processes",
         matches = "true",

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A writer rolls versions out to a real subscriber, while the owner's agent is not running. */
+@Tag("slow")
 class WriterRolloutTest {
     @TempDir
     Path folder;

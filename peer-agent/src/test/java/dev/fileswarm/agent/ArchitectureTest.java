@@ -1,11 +1,5 @@
 package dev.fileswarm.agent;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.List;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -20,10 +14,15 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import java.util.Map;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The borders between the agent's packages. */
 class ArchitectureTest {
@@ -56,7 +55,8 @@ class ArchitectureTest {
     @Test
     void everyLayerDescribesItself() {
         Path sources = Path.of("src/main/java", ROOT.replace('.', '/'));
-        for (String layer : LAYERS) assertThat(sources.resolve(layer, "package-info.java")).content().startsWith("/**");
+        for (String layer : LAYERS)
+            assertThat(sources.resolve(layer, "package-info.java")).content().startsWith("/**");
     }
 
     /** Borders that the order alone would leave open. */
@@ -199,7 +199,9 @@ class ArchitectureTest {
             String from = layerOf(origin, parent).orElseThrow();
             found.add(from);
             for (Dependency dependency : origin.getDirectDependenciesFromSelf()) {
-                int to = layerOf(dependency.getTargetClass(), parent).map(layers::indexOf).orElse(-1);
+                int to = layerOf(dependency.getTargetClass(), parent)
+                        .map(layers::indexOf)
+                        .orElse(-1);
                 if (to > layers.indexOf(from)) upward.add(dependency);
             }
         }
@@ -215,7 +217,8 @@ class ArchitectureTest {
     }
 
     private static String[] patterns(String packages) {
-        List<String> names = Stream.of(packages.split(" ")).map(name -> ROOT + "." + name).toList();
+        List<String> names =
+                Stream.of(packages.split(" ")).map(name -> ROOT + "." + name).toList();
         assertThat(names).allMatch(CLASSES::containPackage, "exists");
         return names.stream().map(name -> name + "..").toArray(String[]::new);
     }

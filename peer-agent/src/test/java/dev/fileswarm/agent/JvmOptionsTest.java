@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.lang.classfile.ClassFile;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +22,8 @@ class JvmOptionsTest {
             List.of(Path.of("target/classes"), Path.of("target/test-classes"), Path.of(URI.create("jrt:/java.base")));
 
     static Stream<String> methodPatterns() throws IOException {
-        return find("-XX:CompileCommand=\\w+,([^,\\s]+)", Path.of("../packaging/lib/jvm")).stream().distinct();
+        return find("-XX:CompileCommand=\\w+,([^,\\s]+)", Path.of("../packaging/lib/jvm")).stream()
+                .distinct();
     }
 
     @ParameterizedTest
@@ -31,7 +32,10 @@ class JvmOptionsTest {
         String[] classAndMethod = pattern.split("::", 2);
         List<String> methods = new ArrayList<>();
         for (Path file : classFiles(classAndMethod[0]))
-            ClassFile.of().parse(file).methods().forEach(method -> methods.add(method.methodName().stringValue()));
+            ClassFile.of()
+                    .parse(file)
+                    .methods()
+                    .forEach(method -> methods.add(method.methodName().stringValue()));
 
         assertThat(methods).as(pattern).anyMatch(name -> matches(classAndMethod[1], name));
     }

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a closed tracker shows, and to whom. */
+@Tag("slow")
 class AccessTest {
     /** What the tracker is, and how to become no stranger. */
     static final Set<String> FOR_STRANGERS = Set.of("getTracker", "createChallenge", "registerPeer", "signIn");

@@ -18,12 +18,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bodies that no proper client sends: refused in the sender's words, and nothing of it is a fault to be logged. */
+@Tag("slow")
 class HostileBodiesTest {
     private static final String JSON = "Content-Type: application/json";
     private static final String ID = "ab".repeat(32) + "-7";

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a page of some site can do to an open tracker on the machine of whoever looks at it: nothing but ask. */
+@Tag("slow")
 class HostilePagesTest {
     private static final String JSON = "Content-Type: application/json";
     private static final String ORIGIN = "Origin: http://evil.example";

@@ -16,6 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 /** Runs the install line with a real shell and curl against a tracker. The packaged agent only records its calls. */
 @EnabledOnOs(LINUX)
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("slow")
 class InstallScriptTest {
     private static final String SECRET = "Secret-of_28_characters_0123";
     private static final String RECORDING_AGENT = """

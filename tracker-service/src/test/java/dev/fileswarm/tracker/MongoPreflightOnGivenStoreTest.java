@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each wrong setting for a real MongoDB is reported with its own cause. */
 @EnabledIfEnvironmentVariable(named = ReplicaSet.VARIABLE, matches = ".+")
+@Tag("slow")
 class MongoPreflightOnGivenStoreTest {
     @TempDir
     Path folder;

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a tracker that runs as a system service shows to the other accounts of its host. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class SharedHostTest {
     /** Sets up both streams as systemd does. */
     private static final String AS_SERVICE =

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kill -9} of a tracker while many write over REST: whatever was acknowledged is there after the restart. */
+@Tag("slow")
 class TrackerKillTest {
     private static final long SEED = Long.getLong("kill.seed", 20_261_120);
 
@@ -35,10 +36,9 @@ class TrackerKillTest {
 
     /** Most of a round is a tracker that starts, which one processor does; so each processor has a tracker of its own. */
     @Test
-    @Tag("long")
     void what_a_tracker_acknowledged_survives_very_many_kills() throws Exception {
         int trackers = Integer.getInteger("kill.trackers", Runtime.getRuntime().availableProcessors());
-        AtomicInteger left = new AtomicInteger(Integer.getInteger("kill.rounds", 1_000));
+        AtomicInteger left = new AtomicInteger(Integer.getInteger("kill.rounds", TestSize.of(4, 1_000)));
         List<TrackerKills> all = new ArrayList<>();
         for (int i = 0; i < trackers; i++) all.add(new TrackerKills(folder.resolve("tracker-" + i), SEED + i, left));
         InParallel.run(all);

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Whatever is typed, the answer is words and a known exit status. */
+@Tag("slow")
 class CommandFuzzTest {
     /** Commands that start processes or run until stopped are left to the tests of the packaged program. */
     private static final Set<String> STARTING =

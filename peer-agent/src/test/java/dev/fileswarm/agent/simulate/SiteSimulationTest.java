@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** How many copies enter a site, in virtual time. */
 @NullMarked
+@Tag("slow")
 class SiteSimulationTest {
     private static final long MAX_SECONDS = 600;
 
@@ -49,7 +50,6 @@ class SiteSimulationTest {
     }
 
     @Test
-    @Tag("long")
     void one_copy_enters_sites_whose_machines_are_not_all_linked() {
         Result result = Simulation.run(Scenario.of(120, 64).sites(2, 16).coarse(20, 1), MAX_SECONDS);
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Small swarms. What must always hold is checked after every event. */
+@Tag("slow")
 class SwarmSimulationTest {
     private static final long MAX_SECONDS = 600;
 
@@ -68,7 +69,6 @@ class SwarmSimulationTest {
     }
 
     @Test
-    @Tag("long")
     void a_hundred_peers_send_to_each_other_nearly_all_the_time() {
         Result result = Simulation.run(Scenario.of(100, 256).coarse(5, 1), MAX_SECONDS);
 

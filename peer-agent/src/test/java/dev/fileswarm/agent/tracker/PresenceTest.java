@@ -18,10 +18,12 @@ import mockwebserver3.MockResponse;
 import mockwebserver3.SocketEffect;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A presence against a tracker over real sockets. */
+@Tag("slow")
 class PresenceTest {
     private static final PeerName ALICE = new PeerName("alice");
     private static final ContentId CONTENT =

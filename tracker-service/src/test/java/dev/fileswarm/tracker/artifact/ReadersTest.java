@@ -19,11 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lists of readers, epochs and grants, over the wire. The end-to-end PrivateArtifactsTest shows what each route hides. */
+@Tag("slow")
 class ReadersTest {
     private TestPeer ann;
     private TestPeer ben;

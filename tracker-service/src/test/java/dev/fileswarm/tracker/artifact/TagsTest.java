@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Moving and removing tags, and removing versions, over the wire. Each test starts with v1, and v2 as latest. */
+@Tag("slow")
 class TagsTest {
     private TestPeer ann;
     private TestVersion first;

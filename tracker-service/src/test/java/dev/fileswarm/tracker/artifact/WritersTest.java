@@ -11,9 +11,11 @@ import dev.fileswarm.tracker.TestWriters;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lists of writers, and what a writer may do, over the wire. */
+@Tag("slow")
 class WritersTest {
     private TestPeer ann;
     private TestPeer ci;

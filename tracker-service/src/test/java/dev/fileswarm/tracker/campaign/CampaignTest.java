@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.RawHttp;
+import dev.fileswarm.tracker.TestSize;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.contract.ContractCheck;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import tools.jackson.databind.JsonNode;
  * Many requests of every operation of the contract, most with something wrong: whatever is sent, the answer is one
  * that the contract has, and never a fault of the tracker.
  */
+@Tag("slow")
 class CampaignTest {
     private static final long SEED = Long.getLong("campaign.seed", 20_261_120);
     private static final int MAX_FINDINGS = 20;
@@ -39,9 +41,8 @@ class CampaignTest {
     }
 
     @Test
-    @Tag("long")
     void whatever_is_sent_in_a_long_campaign_the_answer_is_one_that_the_contract_has() throws Exception {
-        int requests = Integer.getInteger("campaign.requests", 200_000);
+        int requests = Integer.getInteger("campaign.requests", TestSize.of(3_000, 200_000));
         // At a tracker of its own each, since what peers leave behind makes every list longer.
         for (int part = 0; part * REQUESTS_A_TRACKER < requests; part++)
             campaign(SEED + part * 1_000_003L, Math.min(REQUESTS_A_TRACKER, requests - part * REQUESTS_A_TRACKER));

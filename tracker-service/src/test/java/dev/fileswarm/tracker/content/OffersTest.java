@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Offering, finding and withdrawing files, over the wire. */
+@Tag("slow")
 class OffersTest {
     TestTracker tracker() {
         return TestTracker.shared();
@@ -76,10 +78,13 @@ class OffersTest {
     @Test
     void a_search_for_nothing_finds_all() {
         TestPeer ann = peer("ann");
-        offer(ann, offer(TestContents.fresh(10), "film.mkv"), offer(TestContents.fresh(20), "notes")).is(200);
+        offer(ann, offer(TestContents.fresh(10), "film.mkv"), offer(TestContents.fresh(20), "notes"))
+                .is(200);
 
-        assertThat(names(all(api(), "/api/v1/offers?q=&owner=" + ann.name(), 1))).containsExactly("film.mkv", "notes");
-        assertThat(api().get("/api/v1/offers?q=&limit=2").is(200).json().path("items")).hasSize(2);
+        assertThat(names(all(api(), "/api/v1/offers?q=&owner=" + ann.name(), 1)))
+                .containsExactly("film.mkv", "notes");
+        assertThat(api().get("/api/v1/offers?q=&limit=2").is(200).json().path("items"))
+                .hasSize(2);
     }
 
     @Test

@@ -16,10 +16,12 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.mongodb.core.MongoOperations;
 
 /** A tracker that starts on an older tracker's store makes the stored names searchable by today's rules. */
+@Tag("slow")
 class SearchReindexerTest {
     TestTracker start() {
         return TestTracker.start(Map.of());

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
+@Tag("slow")
 class CompactionTest {
     private static final int WRITERS = 8;
 
@@ -83,7 +84,6 @@ class CompactionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    @Tag("long")
     void concurrent_writers_lose_nothing_in_many_compactions(long seed) throws Exception {
         writeThroughCompactions(seed, 50);
     }

@@ -36,7 +36,7 @@ class IndexTest {
 
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
-    @Tag("long")
+    @Tag("slow")
     void answers_are_those_of_a_collection_without_indexes_with_more_seeds(long seed) {
         compareAnswers(seed);
     }

@@ -11,6 +11,7 @@ import com.mongodb.client.model.IndexOptions;
 import com.mongodb.client.model.Indexes;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
+import dev.fileswarm.tracker.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kill -9} while many write: whatever was acknowledged is there, and nothing else but what was under way. */
+@Tag("slow")
 class KillTest {
     private static final int WRITERS = 16;
     private static final int KEYS_PER_WRITER = 4;
@@ -44,9 +46,8 @@ class KillTest {
     }
 
     @Test
-    @Tag("long")
     void everything_acknowledged_survives_very_many_kills() throws Exception {
-        killRepeatedly(Long.getLong("kill.seed", 7), Integer.getInteger("kill.rounds", 1_000));
+        killRepeatedly(Long.getLong("kill.seed", 7), Integer.getInteger("kill.rounds", TestSize.of(8, 1_000)));
     }
 
     private void killRepeatedly(long seed, int rounds) throws Exception {

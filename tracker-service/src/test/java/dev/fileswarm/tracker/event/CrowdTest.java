@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many streams at one tracker, and readers that do not keep up. */
+@Tag("slow")
 class CrowdTest {
     private static final int AT_ONCE = 16;
 
@@ -48,7 +49,6 @@ class CrowdTest {
     }
 
     @Test
-    @Tag("long")
     void a_thousand_hear_of_it_at_once_and_one_more_is_refused() throws Exception {
         tracker = TestTracker.start(Map.of("fileswarm.events.heartbeat", "1s", "fileswarm.events.max-streams", 1_000));
         crowd(1_000);
@@ -142,7 +142,6 @@ class CrowdTest {
     }
 
     @Test
-    @Tag("long")
     void a_reader_that_does_not_keep_up_is_dropped_with_a_word_and_others_lose_nothing() throws Exception {
         tracker = TestTracker.start(Map.of("fileswarm.events.queue", 4));
         TestPeer ann = TestPeer.registered(tracker.api(), "ann");

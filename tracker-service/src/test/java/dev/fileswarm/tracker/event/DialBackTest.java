@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** What the tracker tells a closed holder, and what it tells others about it. */
+@Tag("slow")
 class DialBackTest {
     private final TestTracker tracker = TestTracker.shared();
     private final String content = TestContents.ofChunks(3);

@@ -15,10 +15,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** What a client hears on its stream, over the wire. */
+@Tag("slow")
 class EventsTest {
     private final List<EventClient> clients = new ArrayList<>();
     private TestPeer ann;

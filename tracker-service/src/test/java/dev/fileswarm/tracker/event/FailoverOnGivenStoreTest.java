@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
         disabledReason = "no mongod is given to make a replica set of: export $(.ci/mongodb start)")
 @Isolated("elections and leases go by the real clock")
 @Timeout(600)
+@Tag("slow")
 class FailoverOnGivenStoreTest {
     private static final int ROUNDS = 3 * ClusterTraffic.WRITERS;
 

@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What time does to events and streams, with clocks that the tests move. */
+@Tag("slow")
 class FeedTimesTest {
     private static final Map<String, Object> SETTINGS =
             Map.of("fileswarm.events.heartbeat", "200ms", "fileswarm.events.kept-weight", 20);

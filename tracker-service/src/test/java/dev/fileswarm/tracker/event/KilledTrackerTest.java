@@ -7,6 +7,7 @@ import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Inboxes;
 import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestSize;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Trackers as real processes that are killed with {@code kill -9}. */
+@Tag("slow")
 class KilledTrackerTest {
     private static final int SENDERS = 4;
 
@@ -75,10 +77,9 @@ class KilledTrackerTest {
     }
 
     @Test
-    @Tag("long")
     @Timeout(1_200)
-    void messages_that_were_acknowledged_survive_twenty_kills() throws Exception {
-        killRepeatedly(12L, 20);
+    void messages_that_were_acknowledged_survive_repeated_kills() throws Exception {
+        killRepeatedly(12L, TestSize.of(2, 20));
     }
 
     private void killRepeatedly(long seed, int rounds) throws Exception {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestSize;
 import dev.fileswarm.tracker.embedded.StoreProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,10 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Two trackers on one store, one of which is killed again and again, and clients that change between them all the time, each
  * going on after the last event that it has.
  */
-@Tag("long")
+@Tag("slow")
 class RestlessClientsTest {
     private static final int CLIENTS = 12;
-    private static final int KILLS = 6;
+    private static final int KILLS = TestSize.of(2, 6);
     private static final int MESSAGES_A_ROUND = 8;
     private static final long SEED = 20261120;
 

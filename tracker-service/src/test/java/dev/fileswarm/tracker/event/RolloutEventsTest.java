@@ -9,10 +9,12 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** The {@code assignment} and {@code rollout} events. Changes go to one tracker, and streams are open at another. */
+@Tag("slow")
 class RolloutEventsTest {
     private static final String MODEL = "model, large";
 

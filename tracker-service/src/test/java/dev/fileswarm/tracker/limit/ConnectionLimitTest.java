@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One address cannot hold all of the tracker's connections. All of 127.0.0.0/8 is here, so the callers are real ones. */
+@Tag("slow")
 class ConnectionLimitTest {
     private static final int MOST = 20;
 

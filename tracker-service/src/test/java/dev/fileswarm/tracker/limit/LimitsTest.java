@@ -16,9 +16,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is too much is refused with a time to come back, and only for whom it is too much. */
+@Tag("slow")
 class LimitsTest {
     /** Few enough that they are used up faster than they come back, however slow the machine is. */
     private static final int SIGN_INS = 60;

@@ -35,10 +35,12 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Where a peer is said to be: what the connection shows, what a trusted proxy says, what the tracker verified. */
+@Tag("slow")
 class AddressesTest {
     private static final int MANY_BYTES = 300;
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -22,6 +23,7 @@ import org.springframework.core.annotation.Order;
 import tools.jackson.databind.JsonNode;
 
 /** Two trackers deregister a name at once, and the slower one goes on when somebody else has it. */
+@Tag("slow")
 class LateRemovalTest {
     private static TestTracker tracker;
 

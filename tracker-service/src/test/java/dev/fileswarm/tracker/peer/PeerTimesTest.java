@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -22,6 +23,7 @@ import org.springframework.context.event.EventListener;
 import tools.jackson.databind.JsonNode;
 
 /** What time alone brings about, with a clock that the tests move. */
+@Tag("slow")
 class PeerTimesTest {
     private static final Map<String, Object> EXACT_CLOCK = Map.of("fileswarm.store.max-clock-skew", "2s");
 

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leases that expire while the store is unreachable, as during a slow election of a replica set. */
+@Tag("slow")
 class PresenceAfterOutageTest {
     private static final PeerName ALIVE = PeerName.of("alive");
     private static final PeerName GONE = PeerName.of("gone");

@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.mongodb.autoconfigure.MongoClientSettingsBuilderCustomizer;
@@ -30,6 +31,7 @@ import org.springframework.data.mongodb.core.query.Update;
 
 /** What one tracker changes and another remembers otherwise: the peer is known to both when it happens. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class RememberedPeersTest {
     /** How often the first tracker has asked its store whose a token is, or who has blocked whom. */
     private static final LongAdder QUESTIONS = new LongAdder();

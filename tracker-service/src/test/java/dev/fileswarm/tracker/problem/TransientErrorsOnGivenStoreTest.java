@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Transient errors of a real MongoDB reach clients as responses that they retry. */
 @EnabledIfEnvironmentVariable(named = ReplicaSet.VARIABLE, matches = ".+")
+@Tag("slow")
 class TransientErrorsOnGivenStoreTest {
     @Test
     void they_are_answered_with_503_and_retry_after(@TempDir Path folder) throws IOException {

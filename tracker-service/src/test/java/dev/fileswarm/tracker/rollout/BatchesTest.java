@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Batches, pauses and canary groups, over the wire. Subscribers read their assignments at another tracker than they report to. */
+@Tag("slow")
 class BatchesTest extends RolloutFixture {
     private static final Map<String, String> ONE_BY_ONE = Map.of("canary", "1", "batch", "1");
 

@@ -9,9 +9,11 @@ import dev.fileswarm.tracker.TestTracker;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rollout above the size at which changes are coalesced and records are cached. */
+@Tag("slow")
 class LargeRolloutTest {
     @Test
     void it_advances_without_a_reader_and_a_failure_halts_it_at_once() {

@@ -9,11 +9,13 @@ import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.artifact.TagId;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.mongodb.core.MongoOperations;
 import tools.jackson.databind.JsonNode;
 
 /** A tag's recent moves and their outcomes, over the wire. */
+@Tag("slow")
 class MoveHistoryTest extends RolloutFixture {
     @Test
     void a_move_is_good_if_it_was_released_and_became_live_more_often_than_it_failed() {

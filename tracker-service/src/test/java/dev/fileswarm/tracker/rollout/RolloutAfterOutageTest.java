@@ -7,9 +7,11 @@ import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A jump of the tracker's clock stands for an outage in which every lease expired. */
+@Tag("slow")
 class RolloutAfterOutageTest {
     @Test
     void the_first_subscriber_to_return_does_not_pass_a_gate_alone() {

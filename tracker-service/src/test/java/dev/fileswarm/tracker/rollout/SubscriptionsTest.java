@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Subscriptions and assignments, over the wire. */
+@Tag("slow")
 class SubscriptionsTest extends RolloutFixture {
 
     @Test

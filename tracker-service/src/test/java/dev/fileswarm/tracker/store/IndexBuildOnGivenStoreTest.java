@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -22,6 +23,7 @@ import org.springframework.data.mongodb.core.index.Index;
 /** An upgrade adds an index to a collection that already has documents. */
 @EnabledIfEnvironmentVariable(named = ReplicaSet.VARIABLE, matches = ".+")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class IndexBuildOnGivenStoreTest {
     @TempDir
     Path folder;

@@ -40,6 +40,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Many clients at the same things at once, and on two trackers: each answer was true, and so is what is left. */
 @Timeout(600)
+@Tag("slow")
 class ContentionTest {
     private static final int CLIENTS = 32;
 
@@ -109,7 +110,6 @@ class ContentionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {2, 3, 4})
-    @Tag("long")
     void offers_made_and_withdrawn_add_up_with_more_seeds(long seed) throws Exception {
         offerAndWithdraw(seed);
     }
@@ -168,7 +168,6 @@ class ContentionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {2, 3, 4})
-    @Tag("long")
     void the_newest_announcement_wins_whoever_comes_last_with_more_seeds(long seed) throws Exception {
         announceInAnyOrder(seed);
     }

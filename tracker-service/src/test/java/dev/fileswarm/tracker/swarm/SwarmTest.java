@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Announcing what one holds, and finding holders, over the wire. */
+@Tag("slow")
 class SwarmTest {
     TestTracker tracker() {
         return TestTracker.shared();

@@ -32,7 +32,8 @@ final class LineEditor extends LineReaderImpl {
                     .map(line -> new AttributedString(line).columnSubSequence(0, columns))
                     .toList());
             if (reading && area.size() != oldHeight) {
-                // JLine now draws the input again from the cursor's row, which would repeat the first rows of a wrapped line.
+                // JLine now draws the input again from the cursor's row, which would repeat the first rows of a wrapped
+                // line.
                 display.update(List.of(), 0);
                 redisplay();
             }

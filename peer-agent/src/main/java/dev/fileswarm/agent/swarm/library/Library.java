@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.swarm.library;
 
-import java.util.stream.Stream;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.ChunkSet;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Maps each content to its {@link Hold}s, and announces what they hold together. Thread-safe. The lock of the table is never held
@@ -141,7 +141,8 @@ public final class Library {
     public void announce(ContentId content) {
         synchronized (announcing) {
             ChunkSet held = held(content);
-            if (!held.isEmpty() || holds(content, Scope.PUBLIC).stream().anyMatch(hold -> hold.reason() == Hold.Reason.FILE))
+            if (!held.isEmpty()
+                    || holds(content, Scope.PUBLIC).stream().anyMatch(hold -> hold.reason() == Hold.Reason.FILE))
                 announcements.held(content, held);
             else announcements.gone(content);
         }

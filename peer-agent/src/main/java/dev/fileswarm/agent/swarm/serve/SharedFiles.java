@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.swarm.serve;
 
-import dev.fileswarm.agent.base.model.Scope;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.HashProgress;

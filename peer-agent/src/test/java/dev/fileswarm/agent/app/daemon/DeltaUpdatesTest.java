@@ -30,11 +30,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Updates by deltas between real agents. The bytes are random, and no block survives training, so only a delta saves any. */
 @Timeout(60)
+@Tag("slow")
 class DeltaUpdatesTest extends SubscriberFixture {
     private static final int TENSOR_BYTES = 600_000;
 

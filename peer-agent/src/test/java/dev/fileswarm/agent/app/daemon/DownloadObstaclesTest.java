@@ -32,11 +32,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Downloads that find something in their way: other files, other downloads, a full disk, a file that was deleted. */
+@Tag("slow")
 class DownloadObstaclesTest extends ProviderAndAgent {
     @Test
     void a_file_that_was_deleted_is_fetched_again_and_one_of_somebody_else_is_left_alone() throws Exception {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Downloads of a real agent: left to it, waited for, paused, resumed, cancelled, over restarts. */
 @Order(1) // among the longest classes, so it starts first
 @Timeout(60)
+@Tag("slow")
 class DownloadsTest extends ProviderAndAgent {
     @Test
     void a_download_left_to_the_agent_finishes_by_itself_and_stays_listed() throws Exception {

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Equal bytes under one name: in two offered folders, or as a file and as an artifact. */
 @Timeout(60)
+@Tag("slow")
 class EqualFilesTest {
     @TempDir
     Path folder;

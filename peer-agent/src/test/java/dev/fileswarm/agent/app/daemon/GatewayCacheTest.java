@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How a gateway fetches, caches and seeds. Anna holds the data, and each test starts ben's gateway with an empty cache. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(90)
+@Tag("slow")
 class GatewayCacheTest {
     private static final int MIB = 1 << 20;
     private static final int CHUNK = 256 << 10;

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What wget, curl, llama.cpp and the hub's libraries rely on, also when a tag, a holder or the disk changes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(90)
+@Tag("slow")
 class GatewayClientsTest {
     private TreeAgents agents;
     private Path folder;

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Downloads of which an earlier run left something that has to be checked before anybody may rely on it. */
 @Order(1) // starts early, because it waits for long
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class LeftDownloadsTest extends ProviderAndAgent {
     /** A hole takes no room on the disk, and minutes to hash. */
     private static final ContentId HUGE =

@@ -36,6 +36,7 @@ import mockwebserver3.MockResponse;
 import mockwebserver3.MockResponseBody;
 import okio.BufferedSink;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** What becomes of offered files that change, vanish or cannot be offered, at whoever offers and whoever fetches. */
 @Order(1) // starts early, because it waits for long
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class OfferedFilesTest extends ProviderAndAgent {
     @Test
     void a_file_that_changed_is_told_of_as_a_notice_that_outlives_the_agent_until_it_is_read() throws Exception {

@@ -32,12 +32,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pushed and downloaded trees as sources: across restarts, edits and withdrawal. */
 @Timeout(60)
+@Tag("slow")
 class SharedTreesTest {
     @TempDir
     Path folder;

@@ -14,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a subscription keeps on disk. */
+@Tag("slow")
 class SubscribedVersionsTest extends SubscriberFixture {
     @Test
     void current_follows_the_tag_and_unchanged_files_are_read_only_hard_links() throws Exception {

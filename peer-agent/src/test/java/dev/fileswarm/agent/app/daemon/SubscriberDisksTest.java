@@ -15,11 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions on disks that are missing or full, and old versions that cannot simply be deleted. */
+@Tag("slow")
 class SubscriberDisksTest extends SubscriberFixture {
     private interface Filling {
         void run() throws IOException;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a subscription does about files that were deleted, edited or protected on its machine. */
+@Tag("slow")
 class SubscriberRepairsTest extends SubscriberFixture {
     @Test
     void deleted_entries_are_restored_at_a_retry_a_subscribe_and_a_start_without_running_the_hook() throws Exception {
@@ -82,7 +83,6 @@ class SubscriberRepairsTest extends SubscriberFixture {
     }
 
     @Test
-    @Tag("long")
     void a_deleted_file_is_restored_without_any_command() throws Exception {
         subscribe(2, null);
         rollOut("one");

@@ -10,9 +10,11 @@ import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a subscriber does with what the tracker tells it. */
+@Tag("slow")
 class SubscriberTrustTest extends SubscriberFixture {
     @Test
     void a_version_is_staged_until_it_is_this_machines_turn() throws Exception {

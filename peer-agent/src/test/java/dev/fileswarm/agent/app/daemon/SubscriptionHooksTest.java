@@ -11,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SubscriptionHooksTest extends SubscriberFixture {
     @Test
     void the_hook_runs_after_the_switch_and_gets_names_as_variables_only() throws Exception {

@@ -19,12 +19,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Order(1) // among the longest classes, so it starts first
+@Tag("slow")
 class BackgroundAgentTest {
     private static final String NOBODYS_FILE = "abababababababababababababababababababababababababababababababab-8";
 

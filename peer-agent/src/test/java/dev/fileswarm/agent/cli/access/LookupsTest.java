@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that ask the tracker beside a running agent. */
+@Tag("slow")
 class LookupsTest {
     private static final ContentId CONTENT = ContentId.parse("a".repeat(64) + "-8");
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A file of a home that a person, a disk or another program has damaged: commands do without it, or say in words which file it
  * is. Nothing that was in it is thrown away, and all is well when it is put right.
  */
+@Tag("slow")
 class DamagedHomeTest {
     private static final long SEED = Long.getLong("fileswarm.fuzz.seed", 20_261_120);
     private static final int MUTATIONS = Integer.getInteger("fileswarm.fuzz.inputs", 10);

@@ -139,7 +139,11 @@ class ProgressAreaTest {
 
     private List<String> rowsWithText() {
         synchronized (screen) {
-            return screen.toString().lines().map(String::stripTrailing).filter(row -> !row.isEmpty()).toList();
+            return screen.toString()
+                    .lines()
+                    .map(String::stripTrailing)
+                    .filter(row -> !row.isEmpty())
+                    .toList();
         }
     }
 }

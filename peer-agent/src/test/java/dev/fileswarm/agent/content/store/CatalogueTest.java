@@ -19,9 +19,11 @@ import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.type.ByteArrayDataType;
 import org.h2.mvstore.type.StringDataType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class CatalogueTest {
     private final TestContent content = new TestContent(ChunkLayout.ofChunkSize(100_000, 20_000));
     private final TestContent other = TestContent.standard(500);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** {@code fileswarm import} from a stand-in for the hub. Each test has its own repository. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
+@Tag("slow")
 class ImportTest {
     private static final Map<String, String> FILES =
             Map.of("config.json", "{}", "model.bin", "weights", "onnx/model.bin", "other weights");

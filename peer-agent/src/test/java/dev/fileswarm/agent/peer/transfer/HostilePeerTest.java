@@ -34,12 +34,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bob serves Alice, and Mallory tries everything over real sockets. After each attempt Alice is still served. */
 @Timeout(120)
+@Tag("slow")
 class HostilePeerTest {
     private static final int MIB = 1024 * 1024;
 

@@ -89,7 +89,7 @@ class LimitsTest {
         assertThat(follower.next()).isEqualTo("blocks " + request);
     }
 
-    @Tag("long")
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"TCP", "UDP"})
     void holds_within_three_percent_over_ten_seconds(TransportChoice transport) throws Exception {

@@ -28,12 +28,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which links there are: found, shared, kept, turned away, ended. */
 @Timeout(60)
+@Tag("slow")
 class PeerPoolLinksTest {
     private static final int MIB = 1024 * 1024;
     private static final int ROUNDS = 15;

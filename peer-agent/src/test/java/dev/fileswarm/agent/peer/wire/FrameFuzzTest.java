@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever bytes come, a frame or an error in words comes of them. */
+@Tag("slow")
 class FrameFuzzTest {
     private static final long INPUTS_PER_SEED = 20_000;
 
@@ -37,9 +38,9 @@ class FrameFuzzTest {
 
     /** -Dtest.jvm.options="-Dfileswarm.fuzz.inputs=… -Dfileswarm.fuzz.seed=…" chooses how many and which. */
     @Test
-    @Tag("long")
     void very_many_hostile_bytes_give_a_frame_or_an_error_in_words() {
-        long inputs = Long.getLong("fileswarm.fuzz.inputs", 100_000_000);
+        long inputs = Long.getLong(
+                "fileswarm.fuzz.inputs", Boolean.getBoolean("fileswarm.test.long") ? 100_000_000 : 500_000);
         long seed = Long.getLong("fileswarm.fuzz.seed", 0);
         System.out.println("seed " + seed + ": " + new FrameCampaign(seed).run(inputs));
     }

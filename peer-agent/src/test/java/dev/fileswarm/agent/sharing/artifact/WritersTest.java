@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writers, at a tracker that stores whatever it is sent. Each test starts with ci as the writer of anna/model. */
+@Tag("slow")
 class WritersTest {
     private static final Reference MODEL = Reference.parse("anna/model");
     private static final PeerName CI = new PeerName("ci");

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.swarm.library;
 
-import dev.fileswarm.agent.peer.transfer.ContentSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.BlockRun;
@@ -12,6 +11,7 @@ import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.peer.transfer.ContentSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -89,7 +89,8 @@ class LibraryTest {
                     .containsExactly(open.source(), secret.source());
             for (Scope outsiders : List.of(Scope.PUBLIC, new Scope("b".repeat(32)))) {
                 assertThat(library.holds(content.id(), outsiders)).containsExactly(open);
-                assertThat(library.sources(Hold.Reason.DOWNLOAD, ContentSource.class, outsiders)).containsExactly(open.source());
+                assertThat(library.sources(Hold.Reason.DOWNLOAD, ContentSource.class, outsiders))
+                        .containsExactly(open.source());
                 assertThat(library.find(content.id(), outsiders)).contains(open.source());
             }
         }

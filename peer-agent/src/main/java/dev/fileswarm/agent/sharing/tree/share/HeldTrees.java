@@ -29,10 +29,11 @@ public final class HeldTrees {
     private static final int MAX_SEARCHED = 16;
 
     private final Library library;
-private final SharedTrees trees;
+    private final SharedTrees trees;
 
     public HeldTrees(Library library, SharedTrees trees) {
-        this.library = library; this.trees = trees;
+        this.library = library;
+        this.trees = trees;
     }
 
     /** The version of an artifact that was downloaded to a path. A pushed folder is the user's own, and never counts. */
@@ -42,7 +43,8 @@ private final SharedTrees trees;
 
     /** The copy that was downloaded to a path, if its record meets a condition. */
     public Optional<LeasedCopy> downloadedTo(Path target, Predicate<TreeCopy> condition) throws IOException {
-        return trees.downloadsAt(target.toRealPath()).stream().filter(tree -> condition.test(tree.copy()))
+        return trees.downloadsAt(target.toRealPath()).stream()
+                .filter(tree -> condition.test(tree.copy()))
                 .max(Comparator.comparingInt(tree -> tree.copy().chunks().size()))
                 .flatMap(HeldTrees::lease);
     }
@@ -86,7 +88,7 @@ private final SharedTrees trees;
         List<Path> bases = new ArrayList<>(request.options().reusePaths());
         bases.add(request.target());
         for (TreeCopy copy : trees.privateCopies()) {
-if (copy.artifact().equals(artifact)) continue;
+            if (copy.artifact().equals(artifact)) continue;
             for (Path base : bases) {
                 if (!overlap(base, Path.of(copy.path()))) continue;
                 throw new AgentException(

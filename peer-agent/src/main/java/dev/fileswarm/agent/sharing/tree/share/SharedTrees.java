@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.service.AgentException;
@@ -9,7 +8,6 @@ import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.swarm.library.FileCheck;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,13 +90,12 @@ public final class SharedTrees implements AutoCloseable {
         copyFolder.sync();
         List<SharedTree> obsolete;
         synchronized (this) {
-            obsolete = served.stream()
-                    .filter(other -> copy.replaces(other.copy()))
-                    .toList();
+            obsolete =
+                    served.stream().filter(other -> copy.replaces(other.copy())).toList();
             copyFolder.save(copy);
             SharedTree tree = new SharedTree(copy, copyFolder, this::heldChanged);
             tree.postponeFirstCheck();
-serve(tree);
+            serve(tree);
         }
         obsolete.forEach(this::remove);
     }
@@ -113,13 +111,17 @@ serve(tree);
 
     /** Returns the records of the private copies. */
     List<TreeCopy> privateCopies() {
-        return served.stream().map(SharedTree::copy).filter(copy -> copy.scope().isPrivate()).toList();
+        return served.stream()
+                .map(SharedTree::copy)
+                .filter(copy -> copy.scope().isPrivate())
+                .toList();
     }
 
     /** Returns the copies that were downloaded to a path. */
     List<SharedTree> downloadsAt(Path path) {
         return served.stream()
-                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED && tree.root().equals(path))
+                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
+                        && tree.root().equals(path))
                 .toList();
     }
 
@@ -132,7 +134,9 @@ serve(tree);
     }
 
     /** Forgets the copies that were downloaded to a path. */
-    void forgetDownloadsAt(Path path) { downloadsAt(path).forEach(this::remove); }
+    void forgetDownloadsAt(Path path) {
+        downloadsAt(path).forEach(this::remove);
+    }
 
     /** Whether a word of {@code withdraw} names a copy. */
     public boolean has(String word) {
@@ -280,8 +284,8 @@ serve(tree);
     }
 
     private void stopServing(SharedTree tree) {
-served.remove(tree);
-tree.holds().forEach(library::withdraw);
+        served.remove(tree);
+        tree.holds().forEach(library::withdraw);
         tree.close();
     }
 

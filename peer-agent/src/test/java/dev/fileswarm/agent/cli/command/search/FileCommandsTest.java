@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** list, search, search-file, search-chunk. */
+@Tag("slow")
 class FileCommandsTest {
     private static final ContentId REPORT = content("aaaaaaaa", 1_000_000);
     private static final ContentId FILM = content("aaaabbbb", 5_000_000_000L);

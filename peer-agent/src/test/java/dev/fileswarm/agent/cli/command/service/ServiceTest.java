@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The service's life cycle. Tests must not change the machine's units, so scripts stand in for systemd's tools. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class ServiceTest {
     /** Keeps the unit's state in files, and starts the unit's real ExecStart. */
     private static final String SYSTEMCTL = """

@@ -11,11 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** The shell behind a pipe, with the commands that it runs. */
+@Tag("slow")
 class ShellCommandTest {
     /** Those that start processes or wait for others are left to the tests of the packaged program. */
     private static final List<String> WORDS = List.of(

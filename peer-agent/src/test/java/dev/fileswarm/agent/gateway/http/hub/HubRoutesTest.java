@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -38,6 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The hub's routes on two gateways: one trusts anna and ben, the other nobody. The member "acme" has an organization's name. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
+@Tag("slow")
 class HubRoutesTest {
     private static final Map<String, String> FILES =
             Map.of("config.json", "{}", "model.bin", "weights", "onnx/model.bin", "other weights");

@@ -3,9 +3,11 @@ package dev.fileswarm.agent.peer.transport.udp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who gets how much of a clean link of 100 Mbit/s, 50 ms and a buffer of one bandwidth-delay product: means of a minute. */
+@Tag("slow")
 class FairnessTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long ENDLESS = 4L << 30;

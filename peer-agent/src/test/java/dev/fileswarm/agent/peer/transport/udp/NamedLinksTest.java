@@ -2,9 +2,11 @@ package dev.fileswarm.agent.peer.transport.udp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole transfers in virtual time over 100 Mbit/s and 50 ms, with a queue of one bandwidth-delay product, and what links do. */
+@Tag("slow")
 class NamedLinksTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long MIB = 1 << 20;

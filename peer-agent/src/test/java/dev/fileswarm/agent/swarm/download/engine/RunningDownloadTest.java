@@ -32,12 +32,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Downloads over real links on loopback into real part files. */
 @Timeout(60)
+@Tag("slow")
 class RunningDownloadTest {
     private static final int MIB = 1 << 20;
 
