@@ -5,10 +5,9 @@ dora publishes, finn subscribes and downloads, and gus is a writer and runs a ga
 
 import json
 import shlex
-import urllib.request
 from pathlib import Path
 
-from release import Release, wait_until
+from release import Release, fetch, wait_until
 
 PEERS = ("dora", "finn", "gus")
 TAGS = {"app": ("latest", "stable"), "model": ("latest",), "data": ("latest",), "note": ("latest",)}
@@ -46,9 +45,7 @@ def write(file: Path, text: str, size: int | None = None) -> None:
 
 def join(release: Release, url: str) -> None:
     for peer in PEERS:
-        release.run(peer, "join", url, "--name", peer)
-        settings = release.home(peer) / "config.toml"
-        settings.write_text(settings.read_text() + 'bind = "127.0.0.1"\n')
+        release.join(peer, url)
     with (release.home("finn") / "config.toml").open("a") as file:
         file.write(f'\n[[subscription]]\nartifact = "dora/note"\ninto = "{release.folder("finn")}/srv/note"\n')
 
@@ -109,14 +106,12 @@ def leave_unfinished_downloads(release: Release) -> None:
 
 def use_agents(release: Release, url: str) -> None:
     join(release, url)
-    gateway = ["--home", str(release.home("gus")), "gateway", "--port", "0", "--json"]
-    with release.process(r'"url":"([^"]+)"', *gateway) as gateway_url, release.agent("finn"):
+    with release.gateway("gus") as gateway_url, release.agent("finn"):
         with release.agent("dora"):
             publish_first_versions(release)
             roll_out(release)
             for path in ("/artifacts/dora/app/v2/config", "/files/poster.txt"):
-                with urllib.request.urlopen(gateway_url + path) as response:
-                    response.read()
+                fetch(gateway_url + path)
             release.run("gus", "get", "dora/data", "--include", "first")
         leave_unfinished_downloads(release)
 
@@ -142,6 +137,5 @@ def record_outputs(release: Release) -> list[dict[str, object]]:
         for line in COMMANDS.strip().splitlines():
             for form, flags in (("piped", []), ("json", ["--json"])):
                 arguments = shlex.split(line.replace("OUTPUT", form)) + flags
-                result = release.attempt("finn", *arguments)
-                outputs.append({"arguments": arguments, "status": result.returncode, "out": result.stdout.splitlines()})
+                outputs.append(release.record("finn", *arguments))
     return outputs

@@ -8,12 +8,11 @@ of them is also a gateway and a writer. The first failure ends the script with s
 import shutil
 import sys
 import tempfile
-import urllib.request
 from contextlib import ExitStack
 from pathlib import Path
 
 from exchange import WAIT, Machine, require
-from release import Release
+from release import Release, fetch
 
 HOOK = "echo start >>../../hooks; sleep 0.5; echo end >>../../hooks; [ ! -e ../../fail-$FILESWARM_VERSION ]"
 
@@ -41,9 +40,7 @@ def roll_out(owner: Machine, fleet: list[Machine], gateway: str) -> None:
 
     (shared / "fail-v2").touch()
     owner.run("rollout", "promote", "app", *WAIT, status=1)
-    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    with direct.open(f"{gateway}/artifacts/anna/app/latest/version") as response:
-        require(response.read() == b"v1", "the gateway serves a halted version")
+    require(fetch(f"{gateway}/artifacts/anna/app/latest/version") == b"v1", "the gateway serves a halted version")
     expect("v1 v1 v2", "a failure in the second batch")
 
     (shared / "fail-v2").unlink()
@@ -72,8 +69,7 @@ def main() -> None:
             machine.run("join", url, "--name", machine.name)
         for machine in (owner, *fleet[1:]):
             running.enter_context(machine.release.agent(machine.name))
-        serve = ("--home", str(released.home(fleet[0].name)), "gateway", "--port", "0")
-        gateway = running.enter_context(released.process(r"gateway .*(http://[\d.:]+)", *serve))
+        gateway = running.enter_context(released.gateway(fleet[0].name))
         for machine in fleet:
             machine.run("subscribe", "anna/app", "--into", "srv", "--on-update", HOOK)
         owner.run("writers", "app", "add", fleet[0].name)

@@ -12,6 +12,7 @@ versions may refuse the wire version of the embedded store.
     peers/NAME/                the home and the other files of a peer
     recording.json             the time and folder of the recording, and what Git does not keep of the peers' files
     outputs.json               commands, with their stdout and exit status; only for a release with artifacts
+    secrets.json               join links and a writer key; only for a release with readers
 
 Fixtures are recorded once and never edited.
 """
@@ -28,6 +29,7 @@ from pathlib import Path
 from typing import Any
 
 import artifacts
+import fleet
 from bson import json_util  # type: ignore[import-not-found]
 from pymongo import MongoClient  # type: ignore[import-not-found]
 from release import Release, wait_until
@@ -100,15 +102,21 @@ def send_message(url: str, tokens: dict[str, str]) -> dict[str, Any]:
     return call(url, tokens["carol"], "POST", "/api/v1/messages", {"id": "first", "to": "bob", "text": "hello bob"})
 
 
-def record_exchanges(url: str, tokens: dict[str, str], has_artifacts: bool) -> list[dict[str, Any]]:
+def remove_fields(value: object, names: tuple[str, ...]) -> Any:
+    """Returns a JSON value without the named fields, at any depth."""
+    if isinstance(value, dict):
+        return {name: remove_fields(field, names) for name, field in value.items() if name not in names}
+    return [remove_fields(item, names) for item in value] if isinstance(value, list) else value
+
+
+def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list[dict[str, Any]]:
     """Reads the stored data through the REST API. Leaves out the fields that depend on the time or version."""
     exchanges = []
 
     def add(name: str, method: str, path: str, body: object = None, without: tuple[str, ...] = ()) -> Any:
         exchange = call(url, tokens[name], method, "/api/v1" + path, body)
-        for field in without:
-            exchange["response"].pop(field, None)
-        exchanges.append(exchange)
+        exchange["response"] = remove_fields(exchange["response"], without)
+        exchanges.append({"caller": name} | exchange)
         return exchange["response"]
 
     add("ann", "GET", "/tracker", without=("serverTime", "version", "minVersion", "features"))
@@ -118,8 +126,10 @@ def record_exchanges(url: str, tokens: dict[str, str], has_artifacts: bool) -> l
     add("ann", "GET", "/blocks")
     add("bob", "GET", "/messages")
     add("operator", "GET", "/bans")
-    for path in artifacts.rest_paths() if has_artifacts else []:
+    for path in artifacts.rest_paths() if release.has_artifacts else []:
         add("finn", "GET", path)
+    for caller, path in fleet.rest_reads() if release.has_readers else []:
+        add(caller, "GET", path, without=("outdated",))
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
     volatile = ("leaseUntil", "tableVersion", "credential", "credentialExpiresAt")
     add("ann", "POST", "/peers/ann/heartbeat", {}, without=volatile)
@@ -188,19 +198,24 @@ def main() -> None:
 
     shutil.copy(checkout / "openapi/tracker.yaml", output / "openapi.yaml")
     (output / "help.jsonl").write_text(release.run("ann", "help", "--json"))
-    has_artifacts = release.has_artifacts
+    peers = ["ann", "bob"]
     with release.tracker() as url:
+        if release.has_readers:
+            write_json(output / "secrets.json", fleet.use_agents(release, url))
+            peers += fleet.PEERS
         use_agents(release, url)
-        if has_artifacts:
+        if release.has_artifacts:
             artifacts.use_agents(release, url)
-        tokens = use_rest(release, url, ["ann", "bob", "finn"] if has_artifacts else ["ann", "bob"])
+            peers.append("finn")
+        tokens = use_rest(release, url, peers)
         time.sleep(LEASE_SECONDS + 3)  # all peers are offline, so that no response depends on a lease
     copy_state(output)
     (output / "documents.json").write_text(dump_documents(release) + "\n")
     with release.tracker(int(url.rpartition(":")[2])):  # on the port that the homes know
-        write_json(output / "exchanges.json", record_exchanges(url, tokens, has_artifacts))
-        if has_artifacts:
-            write_json(output / "outputs.json", artifacts.record_outputs(release))
+        write_json(output / "exchanges.json", record_exchanges(release, url, tokens))
+        if release.has_artifacts:
+            outputs = artifacts.record_outputs(release) + (fleet.record_outputs(release) if release.has_readers else [])
+            write_json(output / "outputs.json", outputs)
     shutil.rmtree(WORK)
 
 

@@ -1,11 +1,13 @@
 """Runs a built checkout of Fileswarm on loopback, for the scripts in this folder."""
 
+import copy
 import os
 import re
 import shlex
 import subprocess
 import sys
 import time
+import urllib.request
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -21,6 +23,12 @@ def wait_until(what: str, condition: Callable[[], object]) -> None:
         time.sleep(0.2)
 
 
+def fetch(url: str) -> bytes:
+    """Reads a loopback URL, whatever proxy the environment names."""
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=TIMEOUT_SECONDS) as response:
+        return bytes(response.read())
+
+
 class Release:
     """The launcher of one checkout. The tracker's data, the logs and each peer's folder are below `work`."""
 
@@ -29,10 +37,17 @@ class Release:
         self.work = work
         if not self.launcher.is_file():
             sys.exit(f"{checkout} is not a checkout of Fileswarm: it has no launcher")
-        self.has_artifacts = "/api/v1/artifacts" in (checkout / "openapi/tracker.yaml").read_text()
+        contract = (checkout / "openapi/tracker.yaml").read_text()
+        self.has_artifacts = "/api/v1/artifacts" in contract
+        self.has_readers = "/api/v1/artifacts/{owner}/{name}/readers" in contract
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("FILESWARM_")}
         java = {name: value for name, value in os.environ.items() if name.startswith("FILESWARM_JAVA_")}
-        self.environment = inherited | java | {"FILESWARM_NO_BUILD": "1", "FILESWARM_NO_TRAIN": "1"}
+        self.environment = inherited | java | {"FILESWARM_NO_BUILD": "1", "FILESWARM_NO_TRAIN": "1", "no_proxy": "*"}
+
+    def with_variables(self, **variables: str) -> "Release":
+        other = copy.copy(self)
+        other.environment = self.environment | variables
+        return other
 
     def folder(self, peer: str) -> Path:
         """The working folder of the peer's commands."""
@@ -64,6 +79,17 @@ class Release:
             sys.exit(f"{command} ended with status {result.returncode}:\n{result.stdout}{result.stderr}")
         return result.stdout
 
+    def record(self, peer: str, *arguments: str) -> dict[str, object]:
+        """Runs a command, and returns its entry for outputs.json."""
+        result = self.attempt(peer, *arguments)
+        return {"peer": peer, "arguments": arguments, "status": result.returncode, "out": result.stdout.splitlines()}
+
+    def join(self, peer: str, link: str) -> None:
+        """Joins, and keeps every agent of the home on loopback. The first release lacks that setting."""
+        self.run(peer, "join", link, "--name", peer)
+        with (self.home(peer) / "config.toml").open("a") as settings:
+            settings.write('bind = "127.0.0.1"\n')
+
     @contextmanager
     def process(self, ready: str, *arguments: str) -> Iterator[str]:
         """Runs a command until the block ends. Yields the text in its output that matches the pattern `ready`."""
@@ -91,3 +117,10 @@ class Release:
     def agent(self, peer: str) -> Iterator[None]:
         with self.process("is online", "--home", str(self.home(peer)), "peer", peer, "--bind", "127.0.0.1"):
             yield
+
+    @contextmanager
+    def gateway(self, peer: str, *options: str) -> Iterator[str]:
+        """Runs the peer's agent with a gateway, and yields the gateway's URL."""
+        command = ("--home", str(self.home(peer)), "gateway", "--port", "0", "--json", *options)
+        with self.process(r'"url":"([^"]+)"', *command) as url:
+            yield url
