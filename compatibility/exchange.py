@@ -3,8 +3,9 @@
 
 Each argument is a built checkout. With each checkout's tracker in turn, the script starts one agent of every checkout
 on loopback. The current agent then exchanges files with each released one, in both directions. Where the tracker and
-the released agent have artifacts, they also exchange trees and roll them out. No released program may get or
-publish a private artifact. The first failure ends the script with status 1 and keeps the homes and logs.
+the released agent have artifacts, they also exchange trees and roll them out. Where they have readers, they exchange
+private artifacts too. An earlier program may neither get nor publish one. The first failure ends the script with
+status 1 and keeps the homes and logs.
 """
 
 import json
@@ -111,14 +112,29 @@ def look_up_beside(current: Machine, earlier: Machine) -> None:
         require(output == earlier.run(*command), f"{command} printed beside an earlier agent: {output}")
 
 
+def push_private(owner: Machine, name: str, reader: Machine) -> tuple[str, str]:
+    """Pushes a file for one reader, and returns the content ids of its body and its index."""
+    (owner.folder / name).write_bytes(random.Random(name).randbytes(FILE_BYTES))
+    pushed = json.loads(owner.run("push", name, "--readers", reader.name, "--json").splitlines()[-1])
+    body = owner.run("id", name).split()[0]  # the body of a single file has that file's id
+    return body, pushed["tree"].removeprefix("tree-")
+
+
+def send_private(owner: Machine, reader: Machine) -> None:
+    """A reader gets a private artifact by its name. A download by content id shows no grant, and gets nothing."""
+    name = f"only-for-{reader.name}"
+    body, _ = push_private(owner, name, reader)
+    reader.run("get", body, "--give-up-after", "3", status=NO_SOURCE)
+    reader.run("get", f"{owner.name}/{name}", *GIVE_UP)
+    copy = reader.folder / name
+    require(copy.read_bytes() == (owner.folder / name).read_bytes(), f"{copy} differs from the private artifact")
+
+
 def keep_private(owner: Machine, earlier: Machine) -> None:
-    """An earlier agent gets nothing of a private artifact, although it is a reader and a writer."""
+    """An agent before 0.3.0 gets nothing of a private artifact, although it is a reader and a writer."""
     name = f"hidden-from-{earlier.name}"
     reference = f"{owner.name}/{name}"
-    (owner.folder / name).write_bytes(random.Random(name).randbytes(FILE_BYTES))
-    pushed = json.loads(owner.run("push", name, "--readers", earlier.name, "--json").splitlines()[-1])
-    body = owner.run("id", name).split()[0]  # the body of a single file has that file's id
-    for content in (body, pushed["tree"].removeprefix("tree-")):
+    for content in push_private(owner, name, earlier):
         earlier.run("get", content, "--give-up-after", "3", status=NO_SOURCE)
     require(name not in earlier.run("list"), f"{earlier.name} lists {reference}")
     if not earlier.release.has_artifacts:
@@ -133,10 +149,31 @@ def keep_private(owner: Machine, earlier: Machine) -> None:
 
 
 def refuse_readers(owner: Machine) -> None:
-    """An earlier tracker cannot keep an artifact private, so nothing is pushed."""
+    """A tracker before 0.3.0 cannot keep an artifact private, so nothing is pushed."""
     (owner.folder / "secret").write_text("secret")
     refusal = owner.release.attempt(owner.name, "push", "secret", "--readers", "@gpu", "--json").stderr
     require("tracker-too-old" in refusal and "secret" not in owner.run("list"), f"--readers gave: {refusal}")
+
+
+def exchange(current: Machine, released: Machine, tracker: Release) -> list[str]:
+    """Exchanges all that the released agent and the tracker support, and returns what that was."""
+    exchanged = []
+    for kind, send, is_supported in (
+        ("files", send_file, True),
+        ("trees, rollouts", send_tree, tracker.has_artifacts and released.release.has_artifacts),
+        ("private artifacts", send_private, tracker.has_readers and released.release.has_readers),
+    ):
+        if is_supported:
+            send(current, released)
+            send(released, current)
+            exchanged.append(kind)
+    if tracker.has_artifacts and released.release.has_artifacts:
+        look_up_beside(current, released)
+    if not tracker.has_readers:
+        refuse_readers(current)
+    elif not released.release.has_readers:
+        keep_private(current, released)
+    return exchanged
 
 
 def check(checkouts: list[Path], tracker_index: int) -> None:
@@ -153,18 +190,7 @@ def check(checkouts: list[Path], tracker_index: int) -> None:
             machine.run("join", url, "--name", machine.name)
             running.enter_context(machine.release.agent(machine.name))
         for machine, checkout in zip(released, checkouts[1:], strict=True):
-            has_trees = tracker.has_artifacts and machine.release.has_artifacts
-            for sender, receiver in ((current, machine), (machine, current)):
-                send_file(sender, receiver)
-                if has_trees:
-                    send_tree(sender, receiver)
-            if has_trees:
-                look_up_beside(current, machine)
-            if tracker is current.release:
-                keep_private(current, machine)
-            else:
-                refuse_readers(current)
-            print(f"  ok: {'files, trees and rollouts' if has_trees else 'files'} with {checkout}", flush=True)
+            print(f"  ok: {', '.join(exchange(current, machine, tracker))} with {checkout}", flush=True)
     shutil.rmtree(work)
 
 
