@@ -76,6 +76,9 @@ class ReleasedJournalTest {
         new TestInvitation(tracker.api(), "standing", secret).join("newcomer");
 
         Api operator = tracker.api().as(tracker.operatorToken());
-        assertThat(operator.get("/api/v1/members/ann").at("/invitation/used")).isEqualTo("1");
+        // ann showed no secret. Only members from before invitations count as having joined by the standing one.
+        String member = release.compareTo(ReleasedTracker.THIRD) < 0 ? "ann" : "newcomer";
+        assertThat(operator.get("/api/v1/members/" + member).at("/invitation/used"))
+                .isEqualTo("1");
     }
 }

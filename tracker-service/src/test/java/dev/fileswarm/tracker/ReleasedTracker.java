@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** The data that a released tracker stored, and the responses that it gave from it. See compatibility/record.py. */
 public enum ReleasedTracker {
     FIRST("8ed057a2"),
-    SECOND("5dbcfcf4");
+    SECOND("5dbcfcf4"),
+    THIRD("0d969d30");
 
     private final String commit;
 
@@ -95,6 +96,8 @@ public enum ReleasedTracker {
                             exchange.hasNonNull("body") ? exchange.get("body") : null)
                     .is(exchange.required("status").asInt());
             JsonNode released = exchange.required("response");
+            // A rollout has this field only in the first seconds after a tracker's start.
+            released.findParents("recovering").forEach(rollout -> ((ObjectNode) rollout).remove("recovering"));
             JsonNode actual = answer.json();
             removeAddedFields(actual, released);
             assertThat(actual).as(answer.request()).isEqualTo(released);

@@ -30,6 +30,10 @@ public final class TestPeer {
         return new TestPeer(api, name, newKeys());
     }
 
+    static TestPeer withKeys(Api api, String name, KeyPair keys) {
+        return new TestPeer(api, name, keys);
+    }
+
     /** Registered and signed in, on ports that nobody dials. */
     public static TestPeer registered(Api api, String name) {
         TestPeer peer = unregistered(api, name);

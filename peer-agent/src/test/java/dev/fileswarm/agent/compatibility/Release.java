@@ -1,13 +1,15 @@
 package dev.fileswarm.agent.compatibility;
 
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A release, with the fixtures that compatibility/record.py has recorded from it. */
 enum Release {
     FIRST("8ed057a2"),
-    SECOND("5dbcfcf4");
+    SECOND("5dbcfcf4"),
+    THIRD("0d969d30");
 
     private final String commit;
 
@@ -23,11 +25,21 @@ enum Release {
         return JsonMapper.shared().readTree(fixture(name));
     }
 
-    /** What the released tracker answered to a request for this path. */
+    /** What the released tracker answered to the first request for this path. */
     JsonNode response(String path) {
+        return response(path, _ -> true);
+    }
+
+    /** Callers are recorded from the third release on. */
+    JsonNode responseTo(String caller, String path) {
+        return response(path, exchange -> exchange.required("caller").asString().equals(caller));
+    }
+
+    private JsonNode response(String path, Predicate<JsonNode> condition) {
         return read("exchanges.json")
                 .valueStream()
                 .filter(exchange -> exchange.required("path").asString().equals(path))
+                .filter(condition)
                 .findFirst()
                 .orElseThrow()
                 .required("response");

@@ -1,14 +1,12 @@
 package dev.fileswarm.agent.compatibility;
 
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
-import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,20 +15,28 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** Today's agent uses the trees, downloads, subscriptions and gateway cache that a release stored. See compatibility/artifacts.py. */
+@ParameterizedClass
+@EnumSource(value = Release.class, from = "SECOND")
 class ReleasedArtifactsTest {
     private static final int CHUNK_BYTES = 256 * 1024;
 
     @TempDir
     Path folder;
 
+    @Parameter
+    Release release;
+
     private ReleasedCluster cluster;
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(Release.SECOND, folder);
+        cluster = new ReleasedCluster(release, folder);
     }
 
     @AfterEach
@@ -159,19 +165,11 @@ class ReleasedArtifactsTest {
         cluster.startAgent("dora"); // lists its offers
         Await.until(() -> cluster.tracker().offersOf("dora").contains("poster.txt"));
         cluster.stopAgent("dora");
-        cluster.startAgent("gus", "gateway", "--port", "0");
-        Await.until(() -> cluster.commandLine("gus").run("link", "poster.txt").status() == 0);
-        URI gateway = URI.create(join(cluster.run("gus", "link", "poster.txt").getLast(), "url"));
+        URI gateway = cluster.startGateway("gus");
 
         assertThat(read(gateway.resolve("/artifacts/dora/app/v2/config"))).isEqualTo("version 2\n");
         assertThat(read(gateway.resolve("/files/poster.txt")))
                 .isEqualTo(Files.readString(folder.resolve("dora/poster.txt")));
-    }
-
-    private static String read(URI url) throws IOException {
-        try (InputStream body = url.toURL().openStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 
     private void assertServesBothVersionsOfApp() {

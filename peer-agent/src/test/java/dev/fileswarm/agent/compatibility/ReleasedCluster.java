@@ -8,35 +8,47 @@ import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import okhttp3.HttpUrl;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs today's commands and agents in the homes that a release wrote.
  *
- * <p>The tracker knows the peers' keys, and repeats the released tracker's answers about artifacts and rollouts. Every offer, holding,
- * block and message that a test sees comes from a home.
+ * <p>The tracker knows the peers' keys, and repeats the released tracker's answers about artifacts, rollouts and mirrors. Every offer,
+ * holding, block, message and grant that a test sees comes from a home.
  */
 final class ReleasedCluster {
-    private static final String REPLAYED = "/api/v1/(artifacts|rollouts|assignments)[^?]*";
+    private static final String REPLAYED =
+            "/api/v1/(artifacts|rollouts|assignments|invitations|audit)[^?]*|/api/v1/mirror-records.*";
 
     private final Path folder;
     private final FakeTracker tracker;
     private final Map<String, Thread> agents = new LinkedHashMap<>();
+
+    /** To GET requests, by path. */
+    private final Map<String, JsonNode> answers = new ConcurrentHashMap<>();
 
     ReleasedCluster(Release release, Path folder) throws IOException, GeneralSecurityException {
         this.folder = folder;
@@ -52,7 +64,11 @@ final class ReleasedCluster {
                 PeerKey.of(bytes(cluster.required("publicKey"))).toPublicKey(),
                 keys.generatePrivate(new PKCS8EncodedKeySpec(bytes(cluster.required("privateKey")))));
         FakeTracker tracker = FakeTracker.start(cluster.required("trackerId").asString(), new TestSigner(clusterKeys));
-        tracker.features = Set.of();
+        if (release.compareTo(Release.THIRD) < 0) tracker.features = Set.of();
+        // Agents check the stored grants, which last a day, against the tracker's clock.
+        String recordedAt =
+                release.read("recording.json").required("recordedAt").asString();
+        tracker.clockAhead = Duration.between(Instant.now(), Instant.parse(recordedAt));
         for (JsonNode peer : release.response("/api/v1/peers").required("items")) {
             if (peer.hasNonNull("key")) {
                 tracker.addPeer(
@@ -65,16 +81,48 @@ final class ReleasedCluster {
     }
 
     private void replayAnswers(Release release) {
-        Map<String, JsonNode> answers = new HashMap<>();
         for (JsonNode exchange : release.read("exchanges.json")) {
             String path = exchange.required("path").asString();
-            if (path.matches(REPLAYED)) answers.put("GET " + path, exchange.required("response"));
+            if (path.matches(REPLAYED)) answers.putIfAbsent(path, exchange.required("response"));
         }
         tracker.intercept(request -> {
-            JsonNode answer =
-                    answers.get(request.getMethod() + " " + request.getUrl().encodedPath());
+            HttpUrl url = request.getUrl();
+            if (url.encodedPath().endsWith("/grants")) return FakeTracker.problem(503, "store-unavailable", "not now");
+            if (!request.getMethod().equals("GET")) return null;
+            JsonNode answer = answerTo(url);
             return answer == null ? null : FakeTracker.json(200, "application/json", answer);
         });
+    }
+
+    private @Nullable JsonNode answerTo(HttpUrl url) {
+        String name = url.queryParameter("name");
+        if (name != null && url.encodedPath().equals("/api/v1/artifacts")) return artifactsNamed(name);
+        String kind = url.queryParameter("kind"); // the recording has one mirror record of each kind
+        return answers.get(url.encodedPath() + (kind == null ? "" : "?kind=" + kind));
+    }
+
+    /** The recorded list is finn's and lacks the private artifact, so this one is made from the tags. */
+    private JsonNode artifactsNamed(String name) {
+        return page(answers.entrySet().stream()
+                .filter(answer -> answer.getKey().endsWith("/" + name + "/tags/latest"))
+                .map(Map.Entry::getValue)
+                .map(tag -> Map.of("owner", tag.requiredAt("/version/owner"), "name", name, "latest", tag))
+                .toList());
+    }
+
+    private static JsonNode page(List<?> items) {
+        return JsonMapper.shared().valueToTree(Map.of("items", items));
+    }
+
+    /** Replaces the assignments, which are finn's at first, for all agents. */
+    void assign(JsonNode assignments) {
+        answers.put("/api/v1/assignments", assignments.deepCopy());
+    }
+
+    /** Leaves the tracker only the mirror's patterns, so that an agent needs the records in its home. */
+    void forgetMirroredRepository() {
+        for (String kind : List.of("revision", "listing", "file"))
+            answers.put("/api/v1/mirror-records?kind=" + kind, page(List.of()));
     }
 
     private static byte[] bytes(JsonNode extendedJson) {
@@ -95,6 +143,22 @@ final class ReleasedCluster {
     void startAgent(String peer, String... command) {
         agents.put(peer, Thread.startVirtualThread(() -> commandLine(peer).run(command)));
         Await.until(() -> commandLine(peer).run("status", "--json").out().contains("\"trackerState\":\"connected\""));
+    }
+
+    /** Starts the peer's agent with a gateway, and returns a URL of that gateway. */
+    URI startGateway(String peer, String... options) {
+        startAgent(
+                peer,
+                Stream.concat(Stream.of("gateway", "--port", "0"), Stream.of(options))
+                        .toArray(String[]::new));
+        Await.until(() -> commandLine(peer).run("link", "dora/app:v2").status() == 0);
+        return URI.create(join(run(peer, "link", "dora/app:v2").getLast(), "url"));
+    }
+
+    static String read(URI url) throws IOException {
+        try (InputStream body = url.toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     void stopAgent(String peer) throws InterruptedException {

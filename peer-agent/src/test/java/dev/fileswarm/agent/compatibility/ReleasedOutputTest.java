@@ -10,14 +10,17 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** In the same homes, commands print what the release printed, and end with the same status. Lines and JSON fields may be added. */
+@ParameterizedClass
+@EnumSource(value = Release.class, from = "SECOND")
 class ReleasedOutputTest {
-    private static final Release RELEASE = Release.SECOND;
-
     /** Whether these lines appear depends on timing. */
     private static final Set<String> PROGRESS_LINES = Set.of("progress", "hashing");
 
@@ -28,19 +31,25 @@ class ReleasedOutputTest {
     /** The same in piped text: ports, links, and a local time with the number of copies after it. */
     private static final String VARYING_TEXT = "(?<=port )\\d+|\\d+ links?$|\\d{4}-\\d\\d-\\d\\d [\\d:]{8} +\\d+";
 
+    private static final String AGENT_VERSION = "(?<=agent version |\"version\":\")[^\"]+";
+
     @TempDir
     Path folder;
 
+    @Parameter
+    Release release;
+
     @Test
     void every_released_line_is_still_printed() throws Exception {
-        ReleasedCluster cluster = new ReleasedCluster(RELEASE, folder);
+        ReleasedCluster cluster = new ReleasedCluster(release, folder);
         try {
             cluster.startAgent("dora");
             cluster.startAgent("finn");
             cluster.awaitDownloads("finn");
             cluster.awaitSubscriptions("finn");
-            JsonNode outputs = RELEASE.read("outputs.json");
+            JsonNode outputs = release.read("outputs.json");
             assertThat(outputs).isNotEmpty();
+            if (outputs.valueStream().anyMatch(output -> peerOf(output).equals("hana"))) cluster.startAgent("hana");
 
             SoftAssertions.assertSoftly(softly -> outputs.forEach(output -> compare(cluster, output, softly)));
         } finally {
@@ -50,9 +59,9 @@ class ReleasedOutputTest {
 
     private void compare(ReleasedCluster cluster, JsonNode released, SoftAssertions softly) {
         List<String> arguments = texts(released.required("arguments")).toList();
-        CommandLineRunner.Ran ran = cluster.commandLine("finn").run(arguments.toArray(String[]::new));
+        CommandLineRunner.Ran ran = cluster.commandLine(peerOf(released)).run(arguments.toArray(String[]::new));
         String recordedFolder =
-                RELEASE.read("recording.json").required("peersFolder").asString();
+                release.read("recording.json").required("peersFolder").asString();
         List<String> was = texts(released.required("out"))
                 .map(line -> portable(line, recordedFolder))
                 .toList();
@@ -76,12 +85,19 @@ class ReleasedOutputTest {
         }
     }
 
+    /** The second release's recording has only finn's commands. */
+    private static String peerOf(JsonNode output) {
+        return output.path("peer").asString("finn");
+    }
+
     private static Stream<String> texts(JsonNode array) {
         return array.valueStream().map(JsonNode::asString);
     }
 
     private static String portable(String line, String peersFolder) {
-        return line.replace(peersFolder, "PEERS").replaceAll("http://127\\.0\\.0\\.1:\\d+", "TRACKER");
+        return line.replace(peersFolder, "PEERS")
+                .replaceAll("http://127\\.0\\.0\\.1:\\d+", "TRACKER")
+                .replaceAll(AGENT_VERSION, "VERSION");
     }
 
     private static List<String> masked(List<String> lines) {

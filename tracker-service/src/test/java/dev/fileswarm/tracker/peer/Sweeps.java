@@ -4,12 +4,12 @@ import dev.fileswarm.tracker.TestTracker;
 import java.time.Duration;
 
 /** Moves a tracker's clock the way time passes: with presence sweeps in between. One large jump counts as a store outage. */
-final class Sweeps {
+public final class Sweeps {
     private static final Duration STEP = Duration.ofSeconds(1);
 
     private Sweeps() {}
 
-    static void runFor(Duration time, TestTracker tracker) {
+    public static void runFor(Duration time, TestTracker tracker) {
         Sweeper sweeper = tracker.bean(Sweeper.class);
         sweeper.sweepPresence();
         for (long step = 0; step < time.dividedBy(STEP); step++) {

@@ -7,17 +7,19 @@ import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ReleasedRolloutsTest {
-    @Test
-    void the_sweeper_leaves_released_rollouts_as_they_are_and_a_halted_one_halted(@TempDir Path folder)
-            throws IOException {
+    @ParameterizedTest
+    @EnumSource(from = "SECOND")
+    void the_sweeper_leaves_released_rollouts_as_they_are_and_a_halted_one_halted(
+            ReleasedTracker release, @TempDir Path folder) throws IOException {
         try (EmbeddedStore store = EmbeddedStore.open(folder)) {
             String uri = store.connectionString() + "/fileswarm";
-            ReleasedTracker.SECOND.restoreInto(uri);
-            try (TestTracker tracker = ReleasedTracker.SECOND.startOn(uri)) {
+            release.restoreInto(uri);
+            try (TestTracker tracker = release.startOn(uri)) {
                 tracker.bean(RolloutSweeper.class).advance();
                 tracker.bean(RolloutSweeper.class).clean();
 
@@ -26,7 +28,7 @@ class ReleasedRolloutsTest {
                                 .is(200)
                                 .text("phase"))
                         .isEqualTo("halted");
-                ReleasedTracker.SECOND.assertRespondsAsReleased(tracker);
+                release.assertRespondsAsReleased(tracker);
             }
         }
     }
