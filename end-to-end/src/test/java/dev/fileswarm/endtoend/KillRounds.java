@@ -23,6 +23,9 @@ final class KillRounds {
     private static final int LONGEST_MILLIS = 900;
     private static final int THROTTLED_SECONDS = 8;
 
+    /** Lines about hashing have a count of bytes too, which says nothing about what has arrived. */
+    private static final String RECEIVED_BYTES = "\"state\":\"transferring\",\"bytes\":([1-9][0-9]*)";
+
     /** Who is killed. */
     enum Victim {
         DOWNLOADER,
@@ -72,7 +75,7 @@ final class KillRounds {
     private boolean interrupts(Victim victim, String... options) throws IOException {
         Running get = get(network.home(downloader()).asProcess(), options);
         long moment = random.nextInt(LONGEST_MILLIS);
-        if (get.awaitOrEnd("\"bytes\":[1-9]") || get.endsWithin(moment)) {
+        if (get.awaitOrEnd(RECEIVED_BYTES) || get.endsWithin(moment)) {
             finish(get);
             return false;
         }
@@ -89,7 +92,7 @@ final class KillRounds {
             network.startTrackerAgain();
             provider = network.peerProcess(provider());
         }
-        keptBytes = Math.max(keptBytes, get.lastNumber("\"bytes\":([0-9]+)"));
+        keptBytes = Math.max(keptBytes, get.lastNumber(RECEIVED_BYTES));
         requireNothingWrong();
         if (!Files.exists(into.resolve(name))) return true;
         end();
