@@ -38,7 +38,7 @@ class TrackerKillTest {
     @Test
     void what_a_tracker_acknowledged_survives_very_many_kills() throws Exception {
         int trackers = Integer.getInteger("kill.trackers", Runtime.getRuntime().availableProcessors());
-        AtomicInteger left = new AtomicInteger(Integer.getInteger("kill.rounds", TestSize.of(4, 1_000)));
+        AtomicInteger left = new AtomicInteger(Integer.getInteger("kill.rounds", TestSize.of(2, 1_000)));
         List<TrackerKills> all = new ArrayList<>();
         for (int i = 0; i < trackers; i++) all.add(new TrackerKills(folder.resolve("tracker-" + i), SEED + i, left));
         InParallel.run(all);

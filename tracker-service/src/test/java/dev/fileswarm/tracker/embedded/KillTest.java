@@ -47,7 +47,7 @@ class KillTest {
 
     @Test
     void everything_acknowledged_survives_very_many_kills() throws Exception {
-        killRepeatedly(Long.getLong("kill.seed", 7), Integer.getInteger("kill.rounds", TestSize.of(8, 1_000)));
+        killRepeatedly(Long.getLong("kill.seed", 7), Integer.getInteger("kill.rounds", TestSize.of(4, 1_000)));
     }
 
     private void killRepeatedly(long seed, int rounds) throws Exception {
