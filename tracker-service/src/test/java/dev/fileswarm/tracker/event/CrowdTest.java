@@ -143,13 +143,15 @@ class CrowdTest {
 
     @Test
     void a_reader_that_does_not_keep_up_is_dropped_with_a_word_and_others_lose_nothing() throws Exception {
-        tracker = TestTracker.start(Map.of("fileswarm.events.queue", 4));
+        // On a busy machine, the usual write timeout would close the stream before its queue is full.
+        tracker = TestTracker.start(Map.of("fileswarm.events.queue", 4, "server.tomcat.connection-timeout", "10m"));
         TestPeer ann = TestPeer.registered(tracker.api(), "ann");
         TestPeer ben = TestPeer.registered(tracker.api(), "ben");
         EventClient quick = EventClient.open(tracker.url(), ann.token());
         try (Socket slow = slowReader(TestPeer.registered(tracker.api(), "slow"))) {
             int offered = 0;
             while (!isDropped("slow")) {
+                assertThat(offered).as("offers before the reader is dropped").isLessThan(60_000);
                 offer(ben.api(), offered);
                 offered += 1_000;
                 int all = offered;
