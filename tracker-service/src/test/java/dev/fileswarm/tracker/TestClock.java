@@ -7,10 +7,15 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The system's clock, which a test may move forward. */
+/** The system's clock, which a test may stop or move forward. */
 public final class TestClock extends Clock {
-    private final Clock system = Clock.tickMillis(ZoneOffset.UTC);
+    private volatile Clock system = Clock.tickMillis(ZoneOffset.UTC);
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
+
+    /** From now on, only {@link #advance} moves it. */
+    public void stop() {
+        system = Clock.fixed(system.instant(), ZoneOffset.UTC);
+    }
 
     public void advance(Duration by) {
         ahead.updateAndGet(by::plus);

@@ -7,6 +7,7 @@ import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestSize;
 import dev.fileswarm.tracker.TestTracker;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.BufferedReader;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.Test;
 class CrowdTest {
     private static final int AT_ONCE = 16;
 
-    private final Map<String, String> tokens = new ConcurrentHashMap<>();
     private TestTracker tracker;
 
     @AfterEach
@@ -49,21 +48,22 @@ class CrowdTest {
     }
 
     @Test
-    void a_thousand_hear_of_it_at_once_and_one_more_is_refused() throws Exception {
-        tracker = TestTracker.start(Map.of("fileswarm.events.heartbeat", "1s", "fileswarm.events.max-streams", 1_000));
-        crowd(1_000);
+    void hundreds_hear_of_it_at_once_and_one_more_is_refused() throws Exception {
+        int size = TestSize.of(250, 1_000);
+        tracker = TestTracker.start(Map.of("fileswarm.events.heartbeat", "1s", "fileswarm.events.max-streams", size));
+        crowd(size);
         TestPeer late = TestPeer.registered(tracker.api(), "late");
         List<EventClient> full =
-                open(IntStream.range(0, 1_000).mapToObj(i -> "again" + i).toList());
+                open(IntStream.range(0, size).mapToObj(i -> "again" + i).toList());
         late.api().get("/api/v1/events").isProblem(429, "too-many");
         full.forEach(EventClient::close);
     }
 
     private void crowd(int size) throws Exception {
+        tracker.clock().stop(); // opening so many streams can take longer than a lease lasts
         TestPeer ann = TestPeer.registered(tracker.api(), "ann");
         List<EventClient> clients =
                 open(IntStream.range(0, size).mapToObj(i -> "p" + i).toList());
-        stayOnline(size);
         long beganNanos = System.nanoTime();
         int sent = ann.api()
                 .post("/api/v1/broadcasts", body("text", "hello all"))
@@ -99,7 +99,6 @@ class CrowdTest {
                         .post("/api/v1/peers", body("name", name))
                         .is(201)
                         .text("token");
-                tokens.put(name, token);
                 return stream(token);
             });
         }
@@ -117,20 +116,6 @@ class CrowdTest {
             }
         });
         return opened.getFirst();
-    }
-
-    /** Opening so many may have taken longer than a lease lasts. */
-    private void stayOnline(int size) throws Exception {
-        List<Callable<Integer>> all = new ArrayList<>();
-        for (int i = 0; i < size; i++) {
-            String name = "p" + i;
-            all.add(() -> tracker.api()
-                    .as(tokens.get(name))
-                    .post("/api/v1/peers/" + name + "/heartbeat", Map.of())
-                    .is(200)
-                    .status());
-        }
-        atOnce(all);
     }
 
     private static <T> List<T> atOnce(List<Callable<T>> all) throws Exception {

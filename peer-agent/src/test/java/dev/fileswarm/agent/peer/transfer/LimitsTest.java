@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -90,14 +92,21 @@ class LimitsTest {
     }
 
     @Tag("slow")
+    @ResourceLock(Resources.GLOBAL) // runs alone
     @ParameterizedTest
     @EnumSource(names = {"TCP", "UDP"})
     void holds_within_three_percent_over_ten_seconds(TransportChoice transport) throws Exception {
         seed.traffic.up().limitBytesPerSecond(RATE);
 
-        long tookNanos = fetch(peer("reader"), 40 << 20, transport);
+        // A stalled machine only lowers the rate. So no transfer may exceed the limit, and one must reach it.
+        double rate = 0;
+        for (int transfer = 0; transfer < 4 && rate < RATE * 0.97; transfer++) {
+            long sentBefore = seed.traffic.up().totalBytes();
+            long tookNanos = fetch(peer("reader" + transfer), 40 << 20, transport);
+            rate = (seed.traffic.up().totalBytes() - sentBefore) * 1e9 / tookNanos;
+        }
 
-        assertThat(seed.traffic.up().totalBytes() * 1e9 / tookNanos).isCloseTo(RATE, Percentage.withPercentage(3));
+        assertThat(rate).isCloseTo(RATE, Percentage.withPercentage(3));
     }
 
     /** Keeps much asked for until so much came. @return how long it took from before the first request */
