@@ -13,6 +13,7 @@ import random
 import shutil
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
@@ -190,7 +191,8 @@ def check(checkouts: list[Path], tracker_index: int) -> None:
             machine.run("join", url, "--name", machine.name)
             running.enter_context(machine.release.agent(machine.name))
         for machine, checkout in zip(released, checkouts[1:], strict=True):
-            print(f"  ok: {', '.join(exchange(current, machine, tracker))} with {checkout}", flush=True)
+            exchanged = ", ".join(exchange(current, machine, tracker))
+            print(f"ok: {exchanged} with {checkout}, on the tracker of {checkouts[tracker_index]}", flush=True)
     shutil.rmtree(work)
 
 
@@ -198,8 +200,9 @@ def main() -> None:
     if len(sys.argv) < 3:
         sys.exit(__doc__)
     checkouts = [Path(argument) for argument in sys.argv[1:]]
-    for index in range(len(checkouts)):
-        check(checkouts, index)
+    with ThreadPoolExecutor(max_workers=2) as pool:
+        for result in [pool.submit(check, checkouts, index) for index in range(len(checkouts))]:
+            result.result()
 
 
 if __name__ == "__main__":
