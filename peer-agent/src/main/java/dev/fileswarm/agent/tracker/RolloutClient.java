@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -73,12 +72,12 @@ public final class RolloutClient {
 
     /** Makes failed subscribers try again, and resumes a halted rollout. */
     public Rollout retry(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        return tracker.post(path(owner, name, tag) + "/retry", Map.of(), ROLLOUT);
+        return tracker.post(path(owner, name, tag) + "/retry", null, ROLLOUT);
     }
 
     /** Ends a pause. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
     public Rollout promote(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        return tracker.post(path(owner, name, tag) + "/promote", Map.of(), ROLLOUT);
+        return tracker.post(path(owner, name, tag) + "/promote", null, ROLLOUT);
     }
 
     /** Whether a machine of the group follows the tag, which need not exist. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
