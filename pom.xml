@@ -49,6 +49,7 @@
         <axe-core.version>4.11.1</axe-core.version>
         <qrcodegen.version>1.8.0</qrcodegen.version>
         <archunit.version>1.5.0</archunit.version>
+        <json-schema-validator.version>3.0.9</json-schema-validator.version>
         <commonmark.version>0.29.0</commonmark.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
         <error-prone.version>2.53.0</error-prone.version>
@@ -196,6 +197,11 @@
                 <groupId>io.nayuki</groupId>
                 <artifactId>qrcodegen</artifactId>
                 <version>${qrcodegen.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.networknt</groupId>
+                <artifactId>json-schema-validator</artifactId>
+                <version>${json-schema-validator.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>

@@ -97,6 +97,7 @@ class CommandFuzzTest {
         Set<Integer> statuses =
                 Arrays.stream(ExitStatus.values()).map(ExitStatus::code).collect(Collectors.toSet());
         try (FakeTracker tracker = FakeTracker.start()) {
+            tracker.allowInvalidRequests();
             CommandLineRunner fileswarm = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
             for (int i = 0; i < 250; i++) {
                 String[] arguments = arguments(random, commands);

@@ -85,7 +85,7 @@ final class ReleasedCluster {
             String path = exchange.required("path").asString();
             if (path.matches(REPLAYED)) answers.putIfAbsent(path, exchange.required("response"));
         }
-        tracker.intercept(request -> {
+        tracker.interceptOutsideContract(request -> {
             HttpUrl url = request.getUrl();
             if (url.encodedPath().endsWith("/grants")) return FakeTracker.problem(503, "store-unavailable", "not now");
             if (!request.getMethod().equals("GET")) return null;

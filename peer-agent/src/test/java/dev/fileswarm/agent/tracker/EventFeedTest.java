@@ -43,10 +43,10 @@ class EventFeedTest {
         begin();
         assertThat(next()).isEqualTo(new FeedEvent.Opened(false, false));
 
-        fake.people.emit("peer-online", Map.of("name", "bob", "online", true));
+        fake.emitOnline("bob");
         fake.people.emit("peer-offline", Map.of("name", "bob", "lastSeenAt", "2026-01-01T00:00:00Z"));
-        fake.people.emit("something-new", Map.of());
-        fake.people.emit("introduction", Map.of("from", Map.of("name", "eve")));
+        fake.people.emitOutsideContract("something-new", Map.of());
+        fake.emitIntroduction("eve");
         assertThat(next())
                 .isInstanceOfSatisfying(
                         FeedEvent.PeerOnline.class,
@@ -59,10 +59,10 @@ class EventFeedTest {
     void a_broken_stream_is_resumed_after_the_last_event_that_came() throws Exception {
         begin();
         next();
-        fake.people.emit("peer-online", Map.of("name", "bob"));
+        fake.emitOnline("bob");
         next();
         fake.people.breakStreams();
-        fake.people.emit("peer-online", Map.of("name", "carol"));
+        fake.emitOnline("carol");
 
         assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
         assertThat(next()).isEqualTo(new FeedEvent.Opened(true, false));
@@ -111,7 +111,7 @@ class EventFeedTest {
     void an_event_that_cannot_be_read_means_that_events_were_missed() throws Exception {
         begin();
         next();
-        fake.people.emit("peer-online", Map.of("name", "not a name"));
+        fake.people.emitOutsideContract("peer-online", Map.of("name", "not a name"));
         assertThat(next()).isInstanceOf(FeedEvent.Resync.class);
     }
 

@@ -46,7 +46,15 @@ public final class FakeArtifacts {
     }
 
     /** A removal has the number 0. */
-    private record Move(String tag, long number, Map<String, Object> fields) {}
+    private record Move(String tag, long number, Map<String, Object> fields) {
+        Map<String, Object> signedFields() {
+            Map<String, Object> signed = new LinkedHashMap<>(fields);
+            signed.remove("name");
+            signed.remove("number");
+            signed.putIfAbsent("attributes", Map.of());
+            return signed;
+        }
+    }
 
     FakeArtifacts(Function<String, FakeTracker.FakePeer> peers, ToIntBiFunction<List<String>, String> completeCopies) {
         this.peers = peers;
@@ -89,7 +97,12 @@ public final class FakeArtifacts {
                 .filter(move -> move.tag().equals(tag))
                 .takeWhile(move -> move.number() > 0)
                 .map(move -> {
-                    Map<String, Object> view = new LinkedHashMap<>(move.fields());
+                    Map<String, Object> view = move.signedFields();
+                    view.put(
+                            "signer",
+                            ((Map<?, ?>) view.get("attributes")).get("writer") instanceof String writer
+                                    ? writer
+                                    : owner);
                     view.put("version", move.number());
                     view.put("removed", !artifact.versions.containsKey(move.number()));
                     return view;
@@ -216,8 +229,7 @@ public final class FakeArtifacts {
     }
 
     private Map<String, Object> view(Artifact artifact, Move move) {
-        Map<String, Object> tag = new LinkedHashMap<>(move.fields());
-        tag.remove("number");
+        Map<String, Object> tag = move.signedFields();
         tag.put("name", move.tag());
         tag.put("version", view(artifact.versions.get(move.number())));
         return tag;
@@ -231,6 +243,7 @@ public final class FakeArtifacts {
         String index = ((String) version.get("tree")).substring("tree-".length());
         String body = (String) version.get("body");
         Map<String, Object> view = new LinkedHashMap<>(version);
+        view.putIfAbsent("attributes", Map.of());
         view.put(
                 "completeCopies",
                 completeCopies.applyAsInt(body.endsWith("-0") ? List.of(index) : List.of(index, body), except));

@@ -36,10 +36,12 @@ public final class FakeAssignments {
                 "tags",
                 reference.selector().toString());
         Map<?, ?> move = (Map<?, ?>) artifacts.get(HttpUrl.get("http://tracker/"), path);
+        Map<String, Object> assignment =
+                Map.of("move", move, "phase", phase, "attempt", attempt, "maySwitch", maySwitch);
         synchronized (this) {
-            assignments.put(tag, Map.of("move", move, "phase", phase, "attempt", attempt, "maySwitch", maySwitch));
+            assignments.put(tag, assignment);
         }
-        people.emit("assignment", Map.of());
+        people.emit("assignment", assignment);
         return ((Number) move.get("counter")).longValue();
     }
 

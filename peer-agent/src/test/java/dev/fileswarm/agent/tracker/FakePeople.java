@@ -25,6 +25,7 @@ public final class FakePeople {
     private static final String END = "end";
 
     private final Function<String, FakeTracker.FakePeer> peers;
+    private final ContractViolations violations;
     private final Map<String, Map<String, Map<String, Object>>> inboxes = new TreeMap<>();
     private final Map<String, TreeSet<String>> blocks = new TreeMap<>();
     private final List<String> sent = new ArrayList<>();
@@ -42,7 +43,8 @@ public final class FakePeople {
 
     private record Stream(String name, BlockingQueue<String> queue) {}
 
-    FakePeople(Function<String, FakeTracker.FakePeer> peers) {
+    FakePeople(Function<String, FakeTracker.FakePeer> peers, ContractViolations violations) {
+        this.violations = violations;
         this.peers = peers;
     }
 
@@ -72,15 +74,14 @@ public final class FakePeople {
         return List.copyOf(cursors);
     }
 
-    /** A peer as events tell of it. */
-    public Object view(FakeTracker.FakePeer peer) {
-        Map<String, Object> address = Map.of("host", peer.host, "tcpPort", peer.tcpPort, "udpPort", peer.udpPort);
-        return Map.of("name", peer.name, "key", peer.key, "online", true, "addresses", List.of(address));
-    }
-
     /** Tells everybody. */
     public synchronized void emit(String type, Object data) {
         emit(type, data, null);
+    }
+
+    /** Like {@link #emit}, for an event that is malformed on purpose or comes from another release. */
+    public synchronized void emitOutsideContract(String type, Object data) {
+        append(type, JSON.writeValueAsString(data), null);
     }
 
     /** Ends the streams, as a tracker that dies does. */
@@ -145,6 +146,8 @@ public final class FakePeople {
                 Instant.now().toString(),
                 "recipients",
                 recipients,
+                "inboxesFull",
+                0,
                 "withheld",
                 withheld);
     }
@@ -175,13 +178,13 @@ public final class FakePeople {
         return Map.of("name", name, "since", "2026-01-01T00:00:00Z");
     }
 
-    synchronized FakeTracker.FakePeer introduce(String from, Object fromView, String to) {
+    synchronized FakeTracker.FakePeer introduce(String from, Object introduction, String to) {
         FakeTracker.FakePeer peer = peers.apply(to);
         if (peer == null) throw new FakeTracker.Refusal(404, "unknown-peer");
         if (to.equalsIgnoreCase(from)) throw new FakeTracker.Refusal(422, "yourself");
         if (blockedBy(to).contains(lower(from))) throw new FakeTracker.Refusal(403, "blocked");
         if (!peer.online) throw new FakeTracker.Refusal(409, "peer-offline");
-        emit("introduction", Map.of("from", fromView), peer.name);
+        emit("introduction", introduction, peer.name);
         return peer;
     }
 
@@ -190,10 +193,10 @@ public final class FakePeople {
         cursors.add(cursor == null ? "-" : cursor);
         Stream stream = new Stream(lower(name), new LinkedBlockingQueue<>());
         int from = cursor == null ? log.size() : Integer.parseInt(cursor.substring(2));
-        String first = "event: ready\ndata: {\"trackerId\":\"t\",\"leaseSeconds\":30}\n\n";
+        String first = unnumbered("ready", Map.of("trackerId", "t", "leaseSeconds", 30, "narrowed", false));
         stream.queue.add(cursor == null ? "id: c-" + log.size() + "\n" + first : first);
         if (cursor != null && forgetsEvents) {
-            stream.queue.add("event: resync\ndata: {\"reason\":\"too old\"}\n\n");
+            stream.queue.add(unnumbered("resync", Map.of("reason", "too old")));
         } else {
             log.stream()
                     .filter(event -> event.id > from && (event.to == null || event.to.equals(stream.name)))
@@ -215,8 +218,22 @@ public final class FakePeople {
         if (tells) emit("message", message, to);
     }
 
+    private String unnumbered(String type, Object data) {
+        return "event: " + type + "\ndata: " + checked(type, data) + "\n\n";
+    }
+
+    private String checked(String type, Object data) {
+        String json = JSON.writeValueAsString(data);
+        violations.checkEvent(type, json);
+        return json;
+    }
+
     private void emit(String type, Object data, String to) {
-        Event event = new Event(log.size() + 1, type, JSON.writeValueAsString(data), to == null ? null : lower(to));
+        append(type, checked(type, data), to);
+    }
+
+    private void append(String type, String data, String to) {
+        Event event = new Event(log.size() + 1, type, data, to == null ? null : lower(to));
         log.add(event);
         for (Stream stream : streams) {
             if (event.to == null || event.to.equals(stream.name)) stream.queue.add(event.text());

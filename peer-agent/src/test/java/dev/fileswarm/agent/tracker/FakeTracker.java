@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerKey;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import mockwebserver3.Dispatcher;
@@ -28,11 +30,19 @@ import mockwebserver3.RecordedRequest;
 import okhttp3.HttpUrl;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A tracker in memory, over real sockets: enough of the REST interface for the agent's tests. Checks what it is sent. */
-public final class FakeTracker extends Dispatcher implements AutoCloseable {
+/**
+ * A tracker in memory, over real sockets: enough of the REST interface for the agent's tests. A request, answer or event that violates
+ * openapi/tracker.yaml fails the test; see {@link ContractViolations}.
+ */
+public final class FakeTracker implements AutoCloseable {
     public static final String TRACKER_ID = "test-cluster";
 
+    /** The time of whatever the fake keeps no time for. */
+    public static final String LONG_AGO = "2026-01-01T00:00:00Z";
+
     private static final JsonMapper JSON = new JsonMapper();
+    private static final Set<String> ANSWERED_WITH_201 =
+            Set.of("POST challenges", "POST sessions", "POST introductions", "PUT blocks");
 
     private final String trackerId;
     public final TestSigner cluster;
@@ -42,7 +52,8 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     /** What it lists; empty for a tracker before 0.3.0, which has no such list. */
     public volatile Set<TrackerFeature> features = Set.of(TrackerFeature.values());
 
-    public final FakePeople people = new FakePeople(this::peer);
+    final ContractViolations violations = new ContractViolations();
+    public final FakePeople people = new FakePeople(this::peer, violations);
     public final FakeArtifacts artifacts = new FakeArtifacts(this::peer, this::completeCopies);
     public final FakeAssignments assignments = new FakeAssignments(artifacts, people);
     public final ScriptedRollouts rollouts = new ScriptedRollouts(artifacts);
@@ -56,6 +67,8 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
 
     private final List<String> requests = new ArrayList<>();
     private Function<RecordedRequest, MockResponse> interception = request -> null;
+    private boolean checksInterception = true;
+    private boolean checksRequests = true;
     private String joinSecret;
     private int counter;
 
@@ -115,9 +128,24 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     }
 
     private static FakeTracker start(FakeTracker tracker, int port) throws IOException {
-        tracker.server.setDispatcher(tracker);
+        tracker.server.setDispatcher(tracker.dispatcher());
         tracker.server.start(java.net.InetAddress.getLoopbackAddress(), port);
         return tracker;
+    }
+
+    /** Lets a server answer as this tracker. Closing that server ends the streams, and leaves the violations to {@link #close}. */
+    public Dispatcher dispatcher() {
+        return new Dispatcher() {
+            @Override
+            public MockResponse dispatch(RecordedRequest request) {
+                return FakeTracker.this.dispatch(request);
+            }
+
+            @Override
+            public void close() {
+                people.breakStreams();
+            }
+        };
     }
 
     public String url() {
@@ -136,6 +164,23 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     /** Answers instead of the tracker where it does not answer null. */
     public synchronized void intercept(Function<RecordedRequest, MockResponse> newInterception) {
         interception = newInterception;
+        checksInterception = true;
+    }
+
+    /** Like {@link #intercept}, for answers that are malformed on purpose or come from an earlier release. Requests are still checked. */
+    public synchronized void interceptOutsideContract(Function<RecordedRequest, MockResponse> newInterception) {
+        interception = newInterception;
+        checksInterception = false;
+    }
+
+    /** For a test whose invalid input the agent leaves to the tracker to refuse. Answers are still checked. */
+    public synchronized void allowInvalidRequests() {
+        checksRequests = false;
+    }
+
+    /** Answers the matching requests as a release that does not have their routes. Replaces any interception. */
+    public void imitateReleaseWithout(Predicate<RecordedRequest> routes) {
+        interceptOutsideContract(request -> routes.test(request) ? problem(404, "not-found", "No such path.") : null);
     }
 
     /** Answers nothing but that it is not ready, and its streams are over; or is back. */
@@ -203,29 +248,44 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         peer(name).holdings.put(content.toString(), chunks);
     }
 
-    @Override
     public synchronized MockResponse dispatch(RecordedRequest request) {
         HttpUrl url = request.getUrl();
         requests.add(request.getMethod() + " " + url.encodedPath());
+        if (checksRequests) violations.checkRequest(request);
         MockResponse instead = interception.apply(request);
-        if (instead != null) return instead;
+        MockResponse response = instead == null ? respond(request) : instead;
+        if (instead == null || checksInterception) violations.checkAnswer(request, response);
+        return response;
+    }
+
+    private MockResponse respond(RecordedRequest request) {
+        HttpUrl url = request.getUrl();
         try {
             if (url.encodedPath().endsWith("/events")) {
                 return people.stream(
                         signedIn(request).name, request.getHeaders().get("Last-Event-ID"));
             }
-            Object answer = answer(request, url.pathSegments().subList(2, url.pathSize()));
+            List<String> path = url.pathSegments().subList(2, url.pathSize());
+            Object answer = answer(request, path);
             if (answer == null) return new MockResponse.Builder().code(204).build();
-            return json(200, "application/json", answer);
+            int status = ANSWERED_WITH_201.contains(request.getMethod() + " " + path.getFirst()) ? 201 : 200;
+            return json(status, "application/json", answer);
         } catch (Refusal refusal) {
             return problem(refusal.status, refusal.code, refusal.getMessage());
         } catch (RuntimeException e) {
+            violations.addCrash(request, e);
             return problem(500, "internal", e.toString());
         }
     }
 
     public static MockResponse problem(int status, String code, String detail) {
-        return json(status, "application/problem+json", Map.of("status", status, "code", code, "detail", detail));
+        return problem(status, code, Map.of("detail", detail));
+    }
+
+    static MockResponse problem(int status, String code, Map<String, Object> fields) {
+        Map<String, Object> problem = new LinkedHashMap<>(fields);
+        problem.putAll(Map.of("type", "urn:fileswarm:problem:" + code, "title", code, "status", status, "code", code));
+        return json(status, "application/problem+json", problem);
     }
 
     public static MockResponse json(int status, String type, Object body) {
@@ -240,6 +300,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
     public void close() {
         people.breakStreams();
         server.close();
+        violations.close();
     }
 
     private Object answer(RecordedRequest request, List<String> path) {
@@ -250,18 +311,28 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
             case "POST challenges" -> challenge(body);
             case "POST peers" -> last.equals("heartbeat") ? lease(signedIn(request)) : register(body);
             case "POST sessions" -> signIn(body);
+            case "GET sessions" -> Map.of("reused", false, "earlierAgents", List.of());
             case "DELETE sessions" -> signOut(request);
             case "GET peers" -> path.size() == 1 ? peerPage(request) : view(known(last), isSignedIn(request));
             case "PATCH peers" -> update(own(request, last), body);
             case "PUT peers" ->
-                path.getLast().equals("connectivity")
-                        ? Map.of("reachable", true)
-                        : setExtraAddresses(own(request, path.get(1)), body);
+                switch (last) {
+                    case "connectivity" -> Map.of("reachable", true);
+                    case "status" -> null;
+                    default -> setExtraAddresses(own(request, path.get(1)), body);
+                };
             case "DELETE peers" -> deregister(own(request, last));
+            case "GET bans" ->
+                page(
+                        request.getUrl(),
+                        banned.stream().sorted().map(FakeTracker::banOf).toList());
             case "POST offers" -> offer(signedIn(request), body);
             case "GET offers" -> offerPage(request);
             case "DELETE offers" -> withdraw(signedIn(request), request.getUrl());
             case "GET contents" -> contents(request, path);
+            case "POST contents" -> Map.of("fetchers", List.of());
+            case "POST mirror-records" -> null;
+            case "GET mirror-records" -> page(request.getUrl(), List.of());
             case "POST announcements" -> announce(signedIn(request), body);
             case "GET artifacts" -> artifacts.get(request.getUrl(), path);
             case "POST artifacts" -> artifacts.publish(author(request, path), path.get(2), body);
@@ -290,11 +361,45 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
             case "PUT blocks", "DELETE blocks" -> people.changeBlock(request.getMethod(), signedIn(request).name, last);
             case "POST introductions" -> {
                 FakePeer caller = signedIn(request);
-                FakePeer found = people.introduce(caller.name, view(caller, true), (String) body.get("to"));
-                yield Map.of("peer", view(found, true));
+                FakePeer found = people.introduce(caller.name, introduction("from", caller), (String) body.get("to"));
+                yield introduction("peer", found);
             }
             default -> throw new Refusal(404, "not-found");
         };
+    }
+
+    public static Object banOf(String name) {
+        return Map.of("name", name, "bannedAt", LONG_AGO);
+    }
+
+    /** Tells every stream that a peer, which need not be registered, asks for a private link. */
+    public void emitIntroduction(String from) {
+        people.emit("introduction", introduction("from", stranger(from)));
+    }
+
+    /** Tells every stream that a peer, which need not be registered, is online. */
+    public void emitOnline(String name) {
+        FakePeer peer = peer(name);
+        people.emit("peer-online", view(peer == null ? stranger(name) : peer, true));
+    }
+
+    private static FakePeer stranger(String name) {
+        FakePeer peer = new FakePeer();
+        peer.name = name;
+        peer.key = TestSigner.fresh().key().toString();
+        peer.online = true;
+        return peer;
+    }
+
+    private Object introduction(String role, FakePeer peer) {
+        Instant expires = expiry();
+        return Map.of(
+                role,
+                view(peer, true),
+                "credential",
+                credential(peer, expires),
+                "credentialExpiresAt",
+                expires.toString());
     }
 
     private List<String> online() {
@@ -318,8 +423,8 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
                 30,
                 "clusterKey",
                 cluster.key().toString(),
-                "somethingNew",
-                List.of(1)));
+                "minVersion",
+                "0.1.0"));
     }
 
     private Object withFeatures(Map<String, Object> fields) {
@@ -393,7 +498,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         peer.udpPort = (Integer) body.get("udpPort");
         String token = "token-" + ++counter;
         tokens.put(token, peer.name);
-        Instant expires = Instant.ofEpochSecond(Instant.now().plus(clockAhead).getEpochSecond() + 3_600);
+        Instant expires = expiry();
         return Map.of(
                 "name",
                 peer.name,
@@ -409,6 +514,10 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
                 replaced,
                 "peer",
                 view(peer, true));
+    }
+
+    private Instant expiry() {
+        return Instant.ofEpochSecond(Instant.now().plus(clockAhead).getEpochSecond() + 3_600);
     }
 
     private String credential(FakePeer peer, Instant expires) {
@@ -515,6 +624,8 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
                 peer.sequence,
                 "waitingMessages",
                 people.waiting(peer.name),
+                "bansVersion",
+                banned.size(),
                 "tableVersion",
                 counter));
         if (features.contains(TrackerFeature.AGENT_VERSION)) lease.put("agentVersion", peer.agentVersion);
@@ -537,7 +648,7 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
         view.put("name", peer.name);
         if (peer.key != null) view.put("key", peer.key);
         view.put("online", peer.online);
-        view.put("registeredAt", "2026-01-01T00:00:00Z");
+        view.put("registeredAt", LONG_AGO);
         view.put("lastSeenAt", peer.lastSeen.toString());
         if (withAddresses) view.put("addresses", addresses(peer));
         return view;
@@ -564,19 +675,27 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
             if ("true".equals(url.queryParameter("online")) && !owner.online) continue;
             String wanted = url.queryParameter("owner");
             if (wanted != null && !wanted.equalsIgnoreCase(offer.owner())) continue;
-            ContentId content = ContentId.parse(offer.content());
-            Map<String, Object> view = new LinkedHashMap<>();
-            view.put("name", offer.name());
-            view.put("owner", offer.owner());
-            view.put("content", offer.content());
-            view.put("size", content.sizeBytes());
-            view.put("chunks", content.layout().chunkCount());
-            view.put("online", owner.online);
-            view.put("offeredAt", "2026-01-01T00:00:00Z");
+            Map<String, Object> view = offerView(offer.name(), offer.owner(), offer.content(), owner.online);
             if (isSignedIn(request)) view.put("addresses", addresses(owner));
             found.add(view);
         }
         return page(url, found);
+    }
+
+    public static Map<String, Object> offerView(String name, String owner, String content, boolean online) {
+        Map<String, Object> view = layout(content);
+        view.putAll(Map.of("name", name, "owner", owner, "online", online, "offeredAt", LONG_AGO));
+        return view;
+    }
+
+    private static Map<String, Object> layout(String content) {
+        ChunkLayout layout = ContentId.parse(content).layout();
+        Map<String, Object> view = new LinkedHashMap<>();
+        view.put("content", content);
+        view.put("size", layout.sizeBytes());
+        view.put("chunks", layout.chunkCount());
+        view.put("chunkSize", layout.maxChunkLength());
+        return view;
     }
 
     static boolean matches(String name, String words) {
@@ -619,7 +738,9 @@ public final class FakeTracker extends Dispatcher implements AutoCloseable {
                 .map(FakeOffer::name)
                 .distinct()
                 .toList();
-        return Map.of("content", content, "names", names, "offers", 1, "holders", 1, "completeHolders", 1);
+        Map<String, Object> view = layout(content);
+        view.putAll(Map.of("names", names, "offers", 1, "holders", 1, "completeHolders", 1));
+        return view;
     }
 
     private Object holders(RecordedRequest request, String content) {

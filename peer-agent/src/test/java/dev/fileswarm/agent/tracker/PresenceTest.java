@@ -205,7 +205,8 @@ class PresenceTest {
         tracker.intercept(request -> {
             boolean isSignIn = request.getUrl().encodedPath().endsWith("/challenges");
             boolean hasToken = request.getHeaders().get("Authorization") != null;
-            return isSignIn || hasToken ? FakeTracker.problem(isSignIn ? 503 : 401, "no", "no") : null;
+            if (isSignIn) return FakeTracker.problem(503, "store-unavailable", "no");
+            return hasToken ? FakeTracker.problem(401, "token-expired", "no") : null;
         });
 
         assertThat(client.offers(OfferFilter.ALL, null, 10).items()).isEmpty();

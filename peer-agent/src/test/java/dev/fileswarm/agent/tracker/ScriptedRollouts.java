@@ -19,7 +19,6 @@ public final class ScriptedRollouts {
     private Step step = Step.of("released");
     private int attempt;
     private boolean recovering;
-    private boolean keepsHistory = true;
 
     /** The state of each tag that the list of rollouts has. */
     private final Map<String, Step> listed = new LinkedHashMap<>();
@@ -68,11 +67,6 @@ public final class ScriptedRollouts {
         listed.put(tag, state);
     }
 
-    /** Answers like a tracker of a release without the history of moves. */
-    public synchronized void keepNoHistory() {
-        keepsHistory = false;
-    }
-
     /** Sets the outcome of a move. Otherwise a move is good, unless it has a strategy and the script has not released it. */
     public synchronized void outcome(long counter, String outcome) {
         outcomes.put(counter, outcome);
@@ -101,15 +95,17 @@ public final class ScriptedRollouts {
     }
 
     private List<Map<String, Object>> moves(List<String> path) {
-        if (!keepsHistory) throw new FakeTracker.Refusal(404, "not-found");
         SignedTag current = artifacts.lastMove(path.get(1), path.get(2), path.get(3));
         if (Strategy.presentIn(current.attributes())) {
             Step next = script.isEmpty() ? step : script.getFirst();
             outcomes.put(current.counter(), next.phase().equals("released") ? "good" : "unfinished");
         }
         List<Map<String, Object>> moves = artifacts.moves(path.get(1), path.get(2), path.get(3));
-        moves.forEach(move ->
-                move.put("outcome", outcomes.getOrDefault(((Number) move.get("counter")).longValue(), "good")));
+        for (Map<String, Object> move : moves) {
+            String outcome = outcomes.getOrDefault(((Number) move.get("counter")).longValue(), "good");
+            move.putAll(Map.of("outcome", outcome, "phase", outcome.equals("unfinished") ? "staging" : "released"));
+            move.putAll(Map.of("subscribers", 0, "live", 0, "failed", 0));
+        }
         return moves;
     }
 
@@ -118,15 +114,21 @@ public final class ScriptedRollouts {
         List<Map<String, Object>> subscribers = subscribers(step);
         Map<String, Long> counts = new HashMap<>();
         STATES.forEach(state -> counts.put(state, in(subscribers, state).count()));
-        boolean isPending = subscribers.stream()
-                .anyMatch(row ->
-                        row.get("required").equals(true) && !row.get("state").equals("live"));
-        boolean isComplete = step.phase().equals("released") && counts.get("live") > 0 && !isPending;
+        long pending = subscribers.stream()
+                .filter(row ->
+                        row.get("required").equals(true) && !row.get("state").equals("live"))
+                .count();
+        boolean isComplete = step.phase().equals("released") && counts.get("live") > 0 && pending == 0;
         Map<String, Object> rollout = new LinkedHashMap<>();
         rollout.putAll(Map.of("owner", path.get(1), "name", path.get(2), "tag", path.get(3)));
         rollout.putAll(
                 Map.of("counter", move.counter(), "version", move.version().number(), "attempt", attempt));
         rollout.putAll(Map.of("phase", step.phase(), "subscribers", subscribers.size(), "counts", counts));
+        rollout.putAll(Map.of("pending", pending, "lost", 0, "stuck", 0, "switching", 0));
+        rollout.putAll(Map.of("size", move.version().size(), "startedAt", FakeTracker.LONG_AGO));
+        rollout.put("signer", move.attributes().getOrDefault("writer", path.get(1)));
+        for (String flag : List.of("pause", "rollback", "together"))
+            rollout.put(flag, move.attributes().containsKey(flag));
         rollout.put("recovering", recovering);
         rollout.put("completeCopies", move.version().completeCopies());
         move.previous().ifPresent(previous -> rollout.put("previous", previous.number()));
@@ -147,6 +149,7 @@ public final class ScriptedRollouts {
         Map<String, Object> row = new HashMap<>(Map.of("peer", words[0], "state", words[1]));
         row.put("online", !words[1].equals("offline"));
         row.put("required", !words[0].startsWith("late"));
+        row.put("switching", false);
         row.put("canary", words[0].startsWith("canary"));
         if (words[1].equals("downloading"))
             row.putAll(Map.of("bytesDone", 60, "bytesTotal", 100, "bytesPerSecond", 112_000_000, "liveVersion", 1));

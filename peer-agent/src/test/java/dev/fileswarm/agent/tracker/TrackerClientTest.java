@@ -180,7 +180,7 @@ class TrackerClientTest {
     void a_holder_with_a_map_of_the_wrong_length_is_left_out() throws TrackerException {
         register();
         fake.addOffer("file", "Alice", CONTENT);
-        fake.intercept(request -> request.getTarget().contains("/holders")
+        fake.interceptOutsideContract(request -> request.getTarget().contains("/holders")
                 ? FakeTracker.json(
                         200,
                         "application/json",
@@ -196,16 +196,38 @@ class TrackerClientTest {
     }
 
     @Test
-    void a_problem_carries_code_detail_and_fields() {
-        fake.intercept(request -> FakeTracker.json(
-                400,
-                "application/problem+json",
-                java.util.Map.of(
-                        "code", "validation-failed",
-                        "detail", "a value is wrong",
-                        "errors", List.of(java.util.Map.of("field", "name", "message", "too long")))));
+    void a_field_of_a_later_release_is_ignored() throws TrackerException {
+        var info = java.util.Map.of(
+                "trackerId",
+                "later",
+                "clusterKey",
+                signer.key().toString(),
+                "version",
+                "9.0.0",
+                "serverTime",
+                FakeTracker.LONG_AGO,
+                "leaseSeconds",
+                30,
+                "somethingNew",
+                List.of(1));
+        fake.interceptOutsideContract(request -> FakeTracker.json(200, "application/json", info));
 
-        TrackerProblemException problem = catchThrowableOfType(TrackerProblemException.class, () -> client.info());
+        assertThat(client.info().trackerId()).isEqualTo("later");
+    }
+
+    @Test
+    void a_problem_carries_code_detail_and_fields() {
+        fake.intercept(request -> FakeTracker.problem(
+                400,
+                "validation-failed",
+                java.util.Map.of(
+                        "detail",
+                        "a value is wrong",
+                        "errors",
+                        List.of(java.util.Map.of("field", "name", "message", "too long")))));
+
+        TrackerProblemException problem =
+                catchThrowableOfType(TrackerProblemException.class, () -> client.offers(OfferFilter.ALL, null, 10));
 
         assertThat(problem.status()).isEqualTo(400);
         assertThat(problem.code()).isEqualTo("validation-failed");
@@ -335,7 +357,7 @@ class TrackerClientTest {
     @ValueSource(
             strings = {"", "null", "{}", "<html>hello</html>", "[]", "{\"clusterKey\":5}", "{\"clusterKey\":\"AAAA\"}"})
     void an_answer_that_is_no_trackers_is_refused_with_the_address(String body) {
-        fake.intercept(
+        fake.interceptOutsideContract(
                 request -> new MockResponse.Builder().code(200).body(body).build());
 
         UnreadableAnswerException odd = catchThrowableOfType(UnreadableAnswerException.class, () -> client.info());
@@ -345,7 +367,7 @@ class TrackerClientTest {
 
     @Test
     void an_error_page_of_something_else_is_no_problem_of_a_trackers() {
-        fake.intercept(request ->
+        fake.interceptOutsideContract(request ->
                 new MockResponse.Builder().code(404).body("<h1>Not here</h1>").build());
 
         UnreadableAnswerException odd = catchThrowableOfType(UnreadableAnswerException.class, () -> client.info());
@@ -357,7 +379,7 @@ class TrackerClientTest {
     void an_endless_answer_is_cut_off() {
         okio.Buffer endless = new okio.Buffer();
         endless.write(new byte[TrackerHttp.MAX_ANSWER_BYTES + 1]);
-        fake.intercept(
+        fake.interceptOutsideContract(
                 request -> new MockResponse.Builder().code(200).body(endless).build());
 
         UnreadableAnswerException odd = catchThrowableOfType(UnreadableAnswerException.class, () -> client.info());
@@ -367,7 +389,7 @@ class TrackerClientTest {
 
     @Test
     void a_redirect_is_not_followed() throws IOException {
-        fake.intercept(request -> new MockResponse.Builder()
+        fake.interceptOutsideContract(request -> new MockResponse.Builder()
                 .code(302)
                 .addHeader("Location", "http://127.0.0.1:1/evil")
                 .build());
@@ -390,7 +412,7 @@ class TrackerClientTest {
                     .heldCertificate(selfMade)
                     .build()
                     .sslSocketFactory());
-            https.setDispatcher(fake);
+            https.setDispatcher(fake.dispatcher());
             https.start();
             String url = "https://127.0.0.1:" + https.getPort();
 

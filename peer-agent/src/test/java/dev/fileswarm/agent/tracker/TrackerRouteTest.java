@@ -76,9 +76,9 @@ class TrackerRouteTest {
             assertThat(probe.choosePort(silent, tracker.port())).isEqualTo(running);
             assertThat(probe.choosePort(running, other.port())).isEqualTo(running);
 
-            other.intercept(request -> FakeTracker.json(200, "text/html", "a web site"));
+            other.interceptOutsideContract(request -> FakeTracker.json(200, "text/html", "a web site"));
             assertThat(probe.choosePort(silent, other.port())).isEqualTo(silent);
-            other.intercept(request -> FakeTracker.problem(403, "forbidden", "another service"));
+            other.interceptOutsideContract(request -> FakeTracker.problem(403, "forbidden", "another service"));
             assertThat(probe.choosePort(silent, other.port())).isEqualTo(silent);
         }
     }

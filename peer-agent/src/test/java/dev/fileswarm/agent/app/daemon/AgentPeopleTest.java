@@ -271,10 +271,20 @@ class AgentPeopleTest {
 
     private static Map<String, Object> peer(String name) {
         Map<String, Object> address = Map.of("host", "10.0.0.9", "tcpPort", 4_000, "udpPort", 0);
-        return Map.of("name", name, "online", true, "addresses", List.of(address));
+        return Map.of(
+                "name",
+                name,
+                "online",
+                true,
+                "addresses",
+                List.of(address),
+                "registeredAt",
+                FakeTracker.LONG_AGO,
+                "lastSeenAt",
+                FakeTracker.LONG_AGO);
     }
 
     private static Map<String, Object> offer(String file, String owner) {
-        return Map.of("name", file, "owner", owner, "content", ABC, "online", true);
+        return FakeTracker.offerView(file, owner, ABC, true);
     }
 }

@@ -30,7 +30,7 @@ class CaptivePortalTest {
     }
 
     private void answerWithPage() {
-        tracker.intercept(request -> new MockResponse.Builder()
+        tracker.interceptOutsideContract(request -> new MockResponse.Builder()
                 .code(302)
                 .addHeader("Location", "http://portal.example/")
                 .addHeader("Content-Type", "text/html")

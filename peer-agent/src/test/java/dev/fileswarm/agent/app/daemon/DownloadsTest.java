@@ -58,9 +58,10 @@ class DownloadsTest extends ProviderAndAgent {
         TestAgent.until(
                 "the offer is known", () -> !agent.people().table().rows().isEmpty());
         agent.fetch(wanted.pausedAfter(10), NOBODY);
-        tracker.intercept(request -> request.getTarget().contains("/contents/")
-                ? FakeTracker.problem(404, "content-not-found", "Nobody holds it.")
-                : null);
+        tracker.intercept(request ->
+                request.getMethod().equals("GET") && request.getTarget().contains("/contents/")
+                        ? FakeTracker.problem(404, "content-not-found", "Nobody holds it.")
+                        : null);
 
         assertThat(agent.fetch(impatient(), NOBODY).complete()).isTrue();
     }

@@ -87,8 +87,7 @@ class ExtraAddressesTest {
 
     @Test
     void an_older_tracker_gets_the_first_address_as_a_claimed_host() throws IOException {
-        tracker.intercept(request ->
-                request.getMethod().equals("PUT") ? FakeTracker.problem(404, "not-found", "no such path") : null);
+        tracker.imitateReleaseWithout(request -> request.getMethod().equals("PUT"));
 
         connectFrom("127.0.0.1");
 
@@ -97,8 +96,7 @@ class ExtraAddressesTest {
 
     @Test
     void an_older_tracker_keeps_an_address_that_other_machines_can_use() throws IOException {
-        tracker.intercept(request ->
-                request.getMethod().equals("PUT") ? FakeTracker.problem(404, "not-found", "no such path") : null);
+        tracker.imitateReleaseWithout(request -> request.getMethod().equals("PUT"));
 
         connectFrom(IPV4);
 

@@ -219,7 +219,8 @@ class OfferedFilesTest extends ProviderAndAgent {
         for (int i = 0; i < 40; i++) Files.writeString(many.resolve(i + ".txt"), "text " + i);
         provider.offer(offer(many), NOBODY);
         CountDownLatch answering = new CountDownLatch(1);
-        tracker.intercept(request -> request.getMethod().equals("DELETE") ? answerAfter(answering) : null);
+        tracker.interceptOutsideContract(
+                request -> request.getMethod().equals("DELETE") ? answerAfter(answering) : null);
 
         provider.withdraw(List.of(many.toRealPath().toString()));
         Await.until(() -> withdrawalsAsked() >= Sharing.MAX_WITHDRAWING);

@@ -18,7 +18,6 @@ import dev.fileswarm.agent.tracker.FakeTracker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,8 +43,8 @@ class PrivateTalksTest {
         bob = TestAgent.start(folder.resolve("bob"), "bob", tracker.url());
         TestAgent.until("the events of both", () -> tracker.people.streamCount() == 2);
         // Who is where is kept for the time without a tracker.
-        tracker.people.emit("peer-online", tracker.people.view(tracker.peer("anna")));
-        tracker.people.emit("peer-online", tracker.people.view(tracker.peer("bob")));
+        tracker.emitOnline("anna");
+        tracker.emitOnline("bob");
         TestAgent.until("anna's table", () -> anna.people().table().online().contains("bob"));
         TestAgent.until("bob's table", () -> bob.people().table().online().contains("anna"));
     }
@@ -117,7 +116,7 @@ class PrivateTalksTest {
     @Test
     void who_asked_for_a_private_link_is_told_of_only_where_none_was_opened() throws Exception {
         anna.people().startPrivate("bob");
-        tracker.people.emit("introduction", Map.of("from", Map.of("name", "carol")));
+        tracker.emitIntroduction("carol");
 
         bob.await(Notice.Introduction.class, asked -> asked.peer().equals("carol"));
         assertThat(bob.unread())
@@ -128,7 +127,7 @@ class PrivateTalksTest {
     @Test
     void a_private_link_goes_on_and_can_be_opened_while_the_tracker_is_away() throws Exception {
         anna.people().startPrivate("bob");
-        tracker.people.emit("peer-online", tracker.people.view(tracker.peer("anna")));
+        tracker.emitOnline("anna");
         TestAgent.until("where anna is", () -> bob.people().table().online().contains("anna"));
         tracker.close();
         anna.await(Notice.TrackerGone.class);

@@ -7,7 +7,6 @@ import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
-import dev.fileswarm.agent.tracker.FakeTracker;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -123,9 +122,8 @@ class SubscriberTrustTest extends SubscriberFixture {
 
     @Test
     void a_tracker_without_rollouts_refuses_the_subscription() throws Exception {
-        agents.tracker.intercept(request -> request.getUrl().encodedPath().endsWith("/subscriptions")
-                ? FakeTracker.problem(404, "not-found", "no such route")
-                : null);
+        agents.tracker.imitateReleaseWithout(
+                request -> request.getUrl().encodedPath().endsWith("/subscriptions"));
 
         assertThat(TreeAgents.failureOf(() -> subscribe(2, null)).code()).isEqualTo("rollouts-unsupported");
         assertThat(ben().list()).isEmpty();

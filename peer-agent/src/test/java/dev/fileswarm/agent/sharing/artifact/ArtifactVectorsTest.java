@@ -19,12 +19,6 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.KeyPair;
-import java.security.spec.EdECPrivateKeySpec;
-import java.security.spec.NamedParameterSpec;
-import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -61,7 +55,7 @@ class ArtifactVectorsTest {
     @MethodSource("signed")
     void buildsTheSamePayloadsAndSignatures(JsonNode vector) throws Exception {
         SignedTag tag = receive(vector.get("tag"), client -> client.tag(OWNER, NAME, Reference.Tag.LATEST));
-        Signer signer = signer();
+        Signer signer = TestSigner.ofVector(VECTORS);
 
         assertThat(signatures.payload(tag.version()))
                 .asString(StandardCharsets.UTF_8)
@@ -85,7 +79,8 @@ class ArtifactVectorsTest {
         assertThat(signatures.payload(list))
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo(VECTORS.at("/writers/payload").asString());
-        assertThat(signatures.sign(list.withSignature(""), signer())).isEqualTo(list);
+        assertThat(signatures.sign(list.withSignature(""), TestSigner.ofVector(VECTORS)))
+                .isEqualTo(list);
         assertThat(signatures.isValid(list, KEY)).isTrue();
     }
 
@@ -107,21 +102,13 @@ class ArtifactVectorsTest {
         T make(ArtifactClient client) throws IOException;
     }
 
-    /** Parses the JSON as the tracker's answer. */
+    /** Parses the JSON as the tracker's answer. A vector has only the signed fields of one. */
     private static <T> T receive(JsonNode answer, Call<T> call) throws IOException {
         try (FakeTracker tracker = FakeTracker.start();
                 TrackerClient client = new TrackerClient(
                         List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (failure, attempt, of) -> {})) {
-            tracker.intercept(request -> FakeTracker.json(200, "application/json", answer));
+            tracker.interceptOutsideContract(request -> FakeTracker.json(200, "application/json", answer));
             return call.make(client.artifacts());
         }
-    }
-
-    private static Signer signer() throws GeneralSecurityException {
-        byte[] seed = Base64.getUrlDecoder().decode(VECTORS.get("privateKey").asString());
-        return new TestSigner(new KeyPair(
-                KEY.toPublicKey(),
-                KeyFactory.getInstance("Ed25519")
-                        .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed))));
     }
 }

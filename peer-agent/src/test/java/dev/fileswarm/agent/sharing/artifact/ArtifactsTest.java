@@ -439,7 +439,7 @@ class ArtifactsTest {
 
     @Test
     void aTrackerWithoutArtifactsIsNamedAsTheCause() {
-        tracker.intercept(request -> FakeTracker.problem(404, "not-found", "No such path."));
+        tracker.imitateReleaseWithout(request -> true);
 
         assertFails(Kind.NOT_FOUND, "artifacts-unsupported", () -> publish(anna, 1));
     }

@@ -170,7 +170,7 @@ class MovesTest {
 
     @Test
     void withoutAHistoryAtTheTrackerEachMoveHandsTheLastGoodVersionOn() throws Exception {
-        tracker.rollouts.keepNoHistory();
+        tracker.imitateReleaseWithout(request -> request.getUrl().encodedPath().endsWith("/moves"));
         tracker.rollouts.play(Step.of("released", "a live", "b live", "c failed"));
         push(2, Strategy.NONE);
         tracker.rollouts.play(Step.of("released", "a live", "b failed", "c offline"));

@@ -41,6 +41,7 @@ class BanListTest {
         tracker = FakeTracker.start();
         tracker.intercept(request -> request.getUrl().encodedPath().endsWith("/bans") ? page(request.getUrl()) : null);
         client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE);
+        client.useToken("a-token");
         catalogue = Catalogue.open(folder);
     }
 
@@ -56,7 +57,7 @@ class BanListTest {
         String after = url.queryParameter("after");
         int at = after == null ? 0 : Integer.parseInt(after);
         Map<String, Object> page = new HashMap<>();
-        page.put("items", at < listed.size() ? List.of(Map.of("name", listed.get(at))) : List.of());
+        page.put("items", at < listed.size() ? List.of(FakeTracker.banOf(listed.get(at))) : List.of());
         page.put("next", at + 1 < listed.size() ? String.valueOf(at + 1) : null);
         return FakeTracker.json(200, "application/json", page);
     }

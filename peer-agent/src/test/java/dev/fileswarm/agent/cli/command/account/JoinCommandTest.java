@@ -16,10 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
-import mockwebserver3.RecordedRequest;
 import okhttp3.tls.HandshakeCertificates;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AfterEach;
@@ -59,13 +57,7 @@ class JoinCommandTest {
                 .heldCertificate(certificate)
                 .build()
                 .sslSocketFactory());
-        https.setDispatcher(
-                new Dispatcher() { // the tracker outlives this server
-                    @Override
-                    public MockResponse dispatch(RecordedRequest request) {
-                        return tracker.dispatch(request);
-                    }
-                });
+        https.setDispatcher(tracker.dispatcher());
         https.start();
         fileswarm = new CommandLineRunner(folder);
     }

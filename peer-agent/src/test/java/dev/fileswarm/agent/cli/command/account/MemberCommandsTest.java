@@ -121,7 +121,8 @@ class MemberCommandsTest {
 
     @Test
     void an_agent_that_still_waits_for_the_tracker_is_stopped_at_once() throws Exception {
-        tracker.intercept(request -> request.getMethod().equals("POST") ? answerIn(Duration.ofMinutes(1)) : null);
+        tracker.interceptOutsideContract(
+                request -> request.getMethod().equals("POST") ? answerIn(Duration.ofMinutes(1)) : null);
         FutureTask<CommandLineRunner.Ran> peer = new FutureTask<>(() -> fileswarm.run("peer", "--bind", "127.0.0.1"));
         Thread.startVirtualThread(peer);
         await(() -> fileswarm.run("status").out(), "signing in");
@@ -346,8 +347,8 @@ class MemberCommandsTest {
 
     @Test
     void a_logout_that_the_tracker_refuses_can_be_repeated() {
-        tracker.intercept(
-                request -> request.getMethod().equals("DELETE") ? FakeTracker.problem(403, "banned", "not you") : null);
+        tracker.intercept(request ->
+                request.getMethod().equals("DELETE") ? FakeTracker.problem(403, "not-allowed", "not you") : null);
         assertThat(fileswarm.run("logout").status()).isNotZero();
         tracker.intercept(request -> null);
 

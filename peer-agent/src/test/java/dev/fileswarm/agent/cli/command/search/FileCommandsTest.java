@@ -382,6 +382,7 @@ class FileCommandsTest {
 
         assertThat(stranger.run("search-file", "!?").status()).isZero();
         assertThat(stranger.run("search-file", "??").status()).isEqualTo(3);
+        tracker.allowInvalidRequests();
         assertThat(stranger.run("search", "??").status()).isEqualTo(2);
     }
 
