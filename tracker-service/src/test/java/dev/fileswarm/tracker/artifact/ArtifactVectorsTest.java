@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.tracker.Api;
+import dev.fileswarm.tracker.SignatureVectors;
 import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.Signatures;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The tracker agrees with docs/internals/artifact-vectors.json, which the agent's tests read too. */
+/** The tracker agrees with docs/internals/artifact-vectors.json and signature-vectors.json, which the agent's tests read too. */
 class ArtifactVectorsTest {
     private static final JsonNode VECTORS =
             Api.JSON.readTree(Path.of("..", "docs", "internals", "artifact-vectors.json"));
@@ -27,6 +29,10 @@ class ArtifactVectorsTest {
         return Stream.concat(
                 VECTORS.get("signatures").valueStream(),
                 VECTORS.get("signaturesWithAttributes").valueStream());
+    }
+
+    static Stream<JsonNode> grants() {
+        return SignatureVectors.at("/grants").valueStream();
     }
 
     static Stream<String> validNames() {
@@ -83,6 +89,37 @@ class ArtifactVectorsTest {
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo(VECTORS.at("/writers/payload").asString());
         assertThat(owner.hasSigned(payload, list.signature())).isTrue();
+    }
+
+    @Test
+    void builds_the_same_payload_for_a_writer_key_and_accepts_its_proof() {
+        JsonNode vector = SignatureVectors.at("/writerKey");
+
+        byte[] payload = SignedPayloads.ofWriterKey(SignatureVectors.TRACKER_ID, SignatureVectors.MEMBER);
+
+        assertThat(payload)
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(vector.get("payload").asString());
+        assertThat(Signatures.isValid(
+                        vector.get("publicKey").asString(),
+                        payload,
+                        vector.get("signature").asString()))
+                .isTrue();
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("grants")
+    void derives_the_same_scope_from_a_list_of_readers(JsonNode vector) {
+        ReadersDocument readers = new ReadersDocument(
+                "id",
+                vector.get("owner").asString() + "@0",
+                vector.get("artifact").asString(),
+                vector.get("salt").asString(),
+                1,
+                List.of(),
+                0);
+
+        assertThat(readers.scope()).isEqualTo(vector.get("scope").asString());
     }
 
     @ParameterizedTest(name = "{index}")

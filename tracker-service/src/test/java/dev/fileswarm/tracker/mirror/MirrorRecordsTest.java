@@ -3,11 +3,14 @@ package dev.fileswarm.tracker.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.Api;
+import dev.fileswarm.tracker.SignatureVectors;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 public class MirrorRecordsTest {
     public static final String PATH = "/api/v1/mirror-records";
@@ -42,6 +45,25 @@ public class MirrorRecordsTest {
                         mirror.key(),
                         "signature",
                         "A".repeat(86))));
+    }
+
+    @Test
+    void the_signed_fields_of_the_shared_vectors_come_back_unchanged() {
+        TestPeer ann = register(tracker());
+        assertThat(SignatureVectors.at("/mirrorRecords").values()).isNotEmpty().allSatisfy(vector -> {
+            // The tracker requires the caller's key, and does not check the signature.
+            JsonNode record = ((ObjectNode) vector.get("record").deepCopy()).put("key", ann.key());
+            ann.api().post(PATH, Map.of("items", List.of(record))).is(204);
+
+            String query = "?mirror=%s&kind=%s&repository=%s"
+                    .formatted(
+                            ann.name(),
+                            record.get("kind").asString(),
+                            record.get("repository").asString());
+            JsonNode listed = ann.api().get(PATH + query).is(200).json().at("/items/0");
+
+            assertThat(listed.properties()).containsAll(record.properties());
+        });
     }
 
     @Test
