@@ -14161,6 +14161,8 @@ components:
             $ref: "#/components/schemas/FieldProblem"
         instance:
           type: string
+        peer:
+          type: string
         status:
           type: integer
           format: int32

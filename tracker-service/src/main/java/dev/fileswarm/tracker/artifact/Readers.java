@@ -147,9 +147,8 @@ class Readers {
     private Reader resolve(String name) {
         if (name.startsWith("@")) return new Reader(name, null);
         PeerInfo member = peers.find(PeerName.of(name))
-                .orElseThrow(() -> new ProblemException(
-                        ErrorCode.UNKNOWN_PEER,
-                        "No machine is named '" + name + "'. For a group, write @" + name + "."));
+                .orElseThrow(() -> ProblemException.unknownPeer(
+                        name, "No machine is named '" + name + "'. For a group, write @" + name + "."));
         if (!member.hasKey())
             throw new ProblemException(
                     ErrorCode.NO_KEY, "'" + member.name() + "' has no key, and so cannot be a reader.");

@@ -145,8 +145,8 @@ public class Peers {
     }
 
     private static ProblemException givenUp(PeerName name) {
-        return new ProblemException(
-                ErrorCode.UNKNOWN_PEER, "The name '" + name + "' was deregistered. Register again.");
+        return ProblemException.unknownPeer(
+                name.toString(), "The name '" + name + "' was deregistered. Register again.");
     }
 
     /** The same, as it is or was a moment ago. */

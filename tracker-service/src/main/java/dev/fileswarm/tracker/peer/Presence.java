@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
@@ -75,6 +74,6 @@ class Presence {
     }
 
     static ProblemException unknown(PeerName name) {
-        return new ProblemException(ErrorCode.UNKNOWN_PEER, "No peer is named '" + name + "'.");
+        return ProblemException.unknownPeer(name.toString(), "No peer is named '" + name + "'.");
     }
 }

@@ -15,10 +15,18 @@ import org.springframework.http.ResponseEntity;
  * @param instance the path that was asked for
  * @param code what went wrong, stable: programs decide by it
  * @param errors the values that are wrong, where it is about values
+ * @param peer the name that is not registered, with {@code unknown-peer}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(
-        URI type, String title, int status, String detail, String instance, String code, List<FieldProblem> errors) {
+        URI type,
+        String title,
+        int status,
+        String detail,
+        String instance,
+        String code,
+        List<FieldProblem> errors,
+        String peer) {
     /** Formats a problem as JSON outside Spring. It escapes nothing, so the problem must contain no user input. */
     static String textOf(ProblemException problem) {
         ErrorCode code = problem.code();
@@ -51,6 +59,7 @@ public record Problem(
                 problem.getMessage(),
                 instance,
                 code.code(),
-                problem.errors().isEmpty() ? null : problem.errors()));
+                problem.errors().isEmpty() ? null : problem.errors(),
+                problem.peer()));
     }
 }

@@ -10,20 +10,23 @@ public class ProblemException extends RuntimeException {
     private final ErrorCode code;
     private final transient List<FieldProblem> errors;
     private final long retryAfterSeconds;
+    private final String peer;
 
     public ProblemException(ErrorCode code, String detail) {
         this(code, detail, List.of());
     }
 
     public ProblemException(ErrorCode code, String detail, List<FieldProblem> errors) {
-        this(code, detail, errors, 0);
+        this(code, detail, errors, 0, null);
     }
 
-    private ProblemException(ErrorCode code, String detail, List<FieldProblem> errors, long retryAfterSeconds) {
+    private ProblemException(
+            ErrorCode code, String detail, List<FieldProblem> errors, long retryAfterSeconds, String peer) {
         super(detail);
         this.code = code;
         this.errors = List.copyOf(errors);
         this.retryAfterSeconds = retryAfterSeconds;
+        this.peer = peer;
     }
 
     /** Refuses the value of one field or parameter. The message continues the field's name: "must be ...". */
@@ -32,7 +35,11 @@ public class ProblemException extends RuntimeException {
     }
 
     public static ProblemException tooMany(String detail, Duration retryAfter) {
-        return new ProblemException(ErrorCode.TOO_MANY, detail, List.of(), Math.max(1, retryAfter.toSeconds()));
+        return new ProblemException(ErrorCode.TOO_MANY, detail, List.of(), Math.max(1, retryAfter.toSeconds()), null);
+    }
+
+    public static ProblemException unknownPeer(String name, String detail) {
+        return new ProblemException(ErrorCode.UNKNOWN_PEER, detail, List.of(), 0, name);
     }
 
     static ProblemException storeDown() {
@@ -40,7 +47,8 @@ public class ProblemException extends RuntimeException {
                 ErrorCode.STORE_UNAVAILABLE,
                 "The tracker's store is temporarily unavailable. Try again shortly.",
                 List.of(),
-                STORE_RETRY_SECONDS);
+                STORE_RETRY_SECONDS,
+                null);
     }
 
     public static ProblemException notSignedIn() {
@@ -54,6 +62,11 @@ public class ProblemException extends RuntimeException {
 
     public List<FieldProblem> errors() {
         return errors;
+    }
+
+    /** The name that is not registered; null for other problems. */
+    String peer() {
+        return peer;
     }
 
     /** What the answer's Retry-After says; 0 for none. */
