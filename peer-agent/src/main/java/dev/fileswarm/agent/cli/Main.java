@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.account.JoinThen;
 import dev.fileswarm.agent.cli.command.help.HelpJson;
@@ -172,6 +173,7 @@ public final class Main extends GlobalOptions implements Runnable {
         if (surroundings.errIsTerminal() && !json && !quiet) {
             surroundings.err().println(new Overview(spec, Screen.ofErr(surroundings)).brief());
         }
-        throw CommandFailure.usage("no command given", surroundings.errIsTerminal() ? null : "fileswarm help");
+        throw CommandFailure.usage(
+                "no command given", surroundings.errIsTerminal() ? Advice.NONE : Advice.ofCommand("help"));
     }
 }

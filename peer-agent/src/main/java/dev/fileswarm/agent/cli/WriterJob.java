@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -123,7 +124,8 @@ final class WriterJob implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     "invalid " + WriterKey.VARIABLE + ": " + e.getMessage(),
-                    "copy the whole secret, or ask the owner to run: fileswarm writers ARTIFACT add NAME --new-key");
+                    Advice.of("copy the whole secret, or ask the owner to run: ")
+                            .commandForOthers("writers ARTIFACT add NAME --new-key"));
         }
     }
 
@@ -133,7 +135,8 @@ final class WriterJob implements AutoCloseable {
                 && BackgroundAgent.running(caller.home()).isEmpty()) return caller.home();
         throw CommandFailure.usage(
                 WriterKey.VARIABLE + " needs " + JOIN_LINK + ", or a registered home whose agent is stopped",
-                "for a link, ask the operator to run: fileswarm admin invite --ephemeral --uses unlimited --expires never");
+                Advice.of("for a link, ask the operator to run: ")
+                        .commandForOthers("admin invite --ephemeral --uses unlimited --expires never"));
     }
 
     private Home temporaryHome() throws IOException {

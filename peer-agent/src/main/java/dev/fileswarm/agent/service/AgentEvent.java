@@ -41,6 +41,7 @@ public sealed interface AgentEvent {
      * @param bytesPerSecond smoothed; 0 while unknown
      * @param secondsLeft null while unknown
      * @param waitingFor why nothing comes, for people; null while something does
+     * @param obstacle the same, without what the download does about it
      * @param files how many of the {@code totalFiles} of a tree have arrived; both are null for a plain file
      */
     record Progress(
@@ -51,6 +52,7 @@ public sealed interface AgentEvent {
             Long secondsLeft,
             List<PeerShare> peers,
             String waitingFor,
+            @NotPrinted String obstacle,
             @JsonInclude(JsonInclude.Include.NON_NULL) Long files,
             @JsonInclude(JsonInclude.Include.NON_NULL) Long totalFiles)
             implements AgentEvent {
@@ -62,12 +64,26 @@ public sealed interface AgentEvent {
                 Long secondsLeft,
                 List<PeerShare> peers,
                 String waitingFor) {
-            this(state, bytes, totalBytes, bytesPerSecond, secondsLeft, peers, waitingFor, null, null);
+            this(state, bytes, totalBytes, bytesPerSecond, secondsLeft, peers, waitingFor, waitingFor, null, null);
+        }
+
+        public Progress withObstacle(String cause) {
+            return new Progress(
+                    state, bytes, totalBytes, bytesPerSecond, secondsLeft, peers, waitingFor, cause, files, totalFiles);
         }
 
         public Progress withFiles(long complete, long total) {
             return new Progress(
-                    state, bytes, totalBytes, bytesPerSecond, secondsLeft, peers, waitingFor, complete, total);
+                    state,
+                    bytes,
+                    totalBytes,
+                    bytesPerSecond,
+                    secondsLeft,
+                    peers,
+                    waitingFor,
+                    obstacle,
+                    complete,
+                    total);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.base.text.Advice;
+
 /** Something that was asked of the agent failed: what happened, why, and what to try, fit to be shown to a person. */
 public class AgentException extends Exception {
     /** What kind of failure it is; decides a command's exit status. */
@@ -15,19 +17,19 @@ public class AgentException extends Exception {
     private final Kind kind;
     private final String code;
     private final ErrorCode errorCode; // null for a code that has no constant
-    private final String advice;
+    private final transient Advice advice;
     private final String path;
 
     /**
      * @param code a stable word for programs, such as {@code file-not-found}
      * @param advice what to try; empty where there is nothing to try
      */
-    public AgentException(Kind kind, String code, String message, String advice) {
+    public AgentException(Kind kind, String code, String message, Advice advice) {
         this(kind, code, message, advice, null);
     }
 
     /** @param path the file or folder that the file system refused; null for other failures */
-    public AgentException(Kind kind, String code, String message, String advice, String path) {
+    public AgentException(Kind kind, String code, String message, Advice advice, String path) {
         super(message);
         this.kind = kind;
         this.code = code;
@@ -37,8 +39,18 @@ public class AgentException extends Exception {
     }
 
     /** @param advice what to try; empty where there is nothing to try */
-    public AgentException(ErrorCode code, String message, String advice) {
+    public AgentException(ErrorCode code, String message, Advice advice) {
         this(code.kind(), code.text(), message, advice);
+    }
+
+    /** For advice that names no command. */
+    public AgentException(Kind kind, String code, String message, String advice) {
+        this(kind, code, message, Advice.of(advice));
+    }
+
+    /** For advice that names no command. */
+    public AgentException(ErrorCode code, String message, String advice) {
+        this(code, message, Advice.of(advice));
     }
 
     /** Whether this is the given error, also after it has crossed the local API. */
@@ -54,7 +66,7 @@ public class AgentException extends Exception {
         return code;
     }
 
-    public String advice() {
+    public Advice advice() {
         return advice;
     }
 

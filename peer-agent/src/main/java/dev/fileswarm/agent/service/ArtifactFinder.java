@@ -3,6 +3,7 @@ package dev.fileswarm.agent.service;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.text.Typos;
 import dev.fileswarm.agent.tracker.ArtifactClient;
@@ -59,20 +60,22 @@ public final class ArtifactFinder {
         AgentException general = TrackerProblems.of(failure);
         if (!(failure instanceof TrackerProblemException problem)) return general;
         String artifact = ShellWord.of(reference.withSelector(Reference.Tag.LATEST));
-        String listVersions = "list the versions: fileswarm versions " + artifact;
-        String advice = switch (problem.code()) {
+        Advice listVersions = Advice.of("list the versions: ").command("versions " + artifact);
+        Advice advice = switch (problem.code()) {
             case ProblemCode.ARTIFACT_NOT_FOUND -> suggestArtifact(reference).orElse(general.advice());
             case ProblemCode.TAG_NOT_FOUND -> suggestTag(reference).orElse(listVersions);
             case ProblemCode.VERSION_NOT_FOUND -> listVersions;
             case ProblemCode.VERSION_TAGGED ->
-                "move its tags first (fileswarm tag " + artifact + ":VERSION TAG), or remove them with it (--force)";
+                Advice.of("move its tags first (")
+                        .command("tag " + artifact + ":VERSION TAG")
+                        .and("), or remove them with it (--force)");
             default -> general.advice();
         };
         return new AgentException(general.kind(), general.code(), problem.detail(), advice);
     }
 
     /** Advice that names another owner's artifact of the same name, or else one with a similar name. */
-    public Optional<String> suggestArtifact(Reference missing) {
+    public Optional<Advice> suggestArtifact(Reference missing) {
         try {
             List<ArtifactClient.Artifact> namesakes =
                     tracker.list(null, null, missing.name(), null, 1).items();
@@ -90,7 +93,7 @@ public final class ArtifactFinder {
         }
     }
 
-    private Optional<String> suggestTag(Reference missing) {
+    private Optional<Advice> suggestTag(Reference missing) {
         try {
             PeerName owner = missing.owner() == null ? onlyOwner(missing, owners(missing.name())) : missing.owner();
             List<String> tags = tracker.tags(owner, missing.name()).stream()
@@ -103,7 +106,7 @@ public final class ArtifactFinder {
         }
     }
 
-    private static String didYouMean(Reference reference) {
-        return "did you mean " + ShellWord.of(reference) + "?";
+    private static Advice didYouMean(Reference reference) {
+        return Advice.didYouMean(ShellWord.of(reference));
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -13,47 +14,59 @@ public final class BoundLines {
     private BoundLines() {}
 
     /** A sentence for each bound, in their order. */
-    public static List<String> of(WhyReport report) {
+    public static List<Advice> of(WhyReport report) {
         // the id, where a name would need quotes that differ between shells
-        String resume =
-                "\"fileswarm resume " + ContentId.parse(report.content()).shortForm() + "\"";
+        Advice resume = Advice.of("\"")
+                .command("resume " + ContentId.parse(report.content()).shortForm())
+                .and("\"");
         return report.bounds().stream().map(bound -> of(bound, resume)).toList();
     }
 
-    private static String of(Bound bound, String resume) {
+    private static Advice of(Bound bound, Advice resume) {
         return switch (bound.bound()) {
-            case Bound.FINISHED -> "nothing: it is finished";
-            case Bound.PARTIAL -> "nothing: the chunks that were asked for are here; " + resume + " fetches the others";
-            case Bound.PAUSED -> "paused; " + resume + " goes on with it";
-            case Bound.FAILED -> "it failed: " + bound.why() + "; " + resume + " tries again";
-            case Bound.NO_AGENT -> "no agent runs; " + resume + " or \"fileswarm peer\" goes on with it";
-            case Bound.NAMING -> "this disk: everything is here, and is being written out and named";
-            case Bound.TRACKER_AWAY -> "the tracker is away: " + bound.why();
-            case Bound.NO_SOURCE -> "no holder can be reached" + because(bound.why());
-            case Bound.REACHING -> "it begins: " + bound.why();
-            case Bound.NO_MANIFEST -> "it begins: waiting for the chunks' hashes from a holder";
-            case Bound.NO_HOLDER -> noHolder(bound);
+            case Bound.FINISHED -> Advice.of("nothing: it is finished");
+            case Bound.PARTIAL ->
+                Advice.of("nothing: the chunks that were asked for are here; ")
+                        .and(resume)
+                        .and(" fetches the others");
+            case Bound.PAUSED -> Advice.of("paused; ").and(resume).and(" goes on with it");
+            case Bound.FAILED ->
+                Advice.of("it failed: " + bound.why() + "; ").and(resume).and(" tries again");
+            case Bound.NO_AGENT ->
+                Advice.of("no agent runs; ")
+                        .and(resume)
+                        .and(" or \"")
+                        .command("peer")
+                        .and("\" goes on with it");
+            case Bound.NAMING -> Advice.of("this disk: everything is here, and is being written out and named");
+            case Bound.TRACKER_AWAY -> Advice.of("the tracker is away: " + bound.why());
+            case Bound.NO_SOURCE -> Advice.of("no holder can be reached" + because(bound.why()));
+            case Bound.REACHING -> Advice.of("it begins: " + bound.why());
+            case Bound.NO_MANIFEST -> Advice.of("it begins: waiting for the chunks' hashes from a holder");
+            case Bound.NO_HOLDER -> Advice.of(noHolder(bound));
             case Bound.SILENT ->
-                "the holders are silent: nothing from " + names(bound.peers()) + " for " + Math.round(bound.seconds())
-                        + " s; they are asked again, and others looked for";
+                Advice.of("the holders are silent: nothing from " + names(bound.peers()) + " for "
+                        + Math.round(bound.seconds()) + " s; they are asked again, and others looked for");
             case Bound.YOUR_LIMIT ->
-                "your limit: " + Count.rate(bound.limitBytesPerSecond()) + ", and " + Count.rate(bound.bytesPerSecond())
-                        + " come; \"fileswarm limit --down off\" lifts it";
-            case Bound.DISK -> "this disk: what came waits for it " + percent(bound) + " of the time";
+                Advice.of("your limit: " + Count.rate(bound.limitBytesPerSecond()) + ", and "
+                                + Count.rate(bound.bytesPerSecond()) + " come; \"")
+                        .command("limit --down off")
+                        .and("\" lifts it");
+            case Bound.DISK -> Advice.of("this disk: what came waits for it " + percent(bound) + " of the time");
             case Bound.PROCESSOR ->
-                "this machine's processor: what came waits for hashing " + percent(bound) + " of the time";
+                Advice.of("this machine's processor: what came waits for hashing " + percent(bound) + " of the time");
             case Bound.LOSS ->
-                "loss: " + percent(bound) + " of what " + names(bound.peers())
-                        + " sends is lost on the way (round trip " + millis(bound) + ")";
+                Advice.of("loss: " + percent(bound) + " of what " + names(bound.peers())
+                        + " sends is lost on the way (round trip " + millis(bound) + ")");
             case Bound.LINK ->
-                "the link to " + names(bound.peers()) + ", which alone has what is missing: "
-                        + Count.rate(bound.bytesPerSecond()) + answer(bound);
-            case Bound.EVERYBODY_BUSY -> everybodyBusy(bound);
+                Advice.of("the link to " + names(bound.peers()) + ", which alone has what is missing: "
+                        + Count.rate(bound.bytesPerSecond()) + answer(bound));
+            case Bound.EVERYBODY_BUSY -> Advice.of(everybodyBusy(bound));
             case Bound.SITE_LINE ->
-                "the line into site " + bound.why() + ", or the senders beyond it: "
-                        + Count.rate(bound.bytesPerSecond()) + "; what is missing is not in the site yet";
-            case Bound.GROWING -> "nothing yet: rates are still being found";
-            default -> bound.bound(); // of a newer agent
+                Advice.of("the line into site " + bound.why() + ", or the senders beyond it: "
+                        + Count.rate(bound.bytesPerSecond()) + "; what is missing is not in the site yet");
+            case Bound.GROWING -> Advice.of("nothing yet: rates are still being found");
+            default -> Advice.of(bound.bound()); // of a newer agent
         };
     }
 

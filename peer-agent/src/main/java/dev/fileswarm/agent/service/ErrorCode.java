@@ -86,7 +86,7 @@ public enum ErrorCode {
         return null;
     }
 
-    String text() {
+    public String text() {
         return text;
     }
 

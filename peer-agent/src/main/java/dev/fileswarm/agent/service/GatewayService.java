@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.base.text.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,6 +53,6 @@ public interface GatewayService {
         return new AgentException(
                 ErrorCode.GATEWAY_NOT_RUNNING,
                 "links need the gateway, which is not running",
-                "start it: fileswarm gateway --bind 0.0.0.0");
+                Advice.of("start it: ").command("gateway --bind 0.0.0.0"));
     }
 }

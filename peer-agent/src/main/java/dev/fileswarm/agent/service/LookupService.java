@@ -16,9 +16,6 @@ public interface LookupService {
     /** The code of an agent's error for any failure of its tracker. The caller then asks the tracker itself. */
     String TRACKER_FAILED = "tracker-failed";
 
-    /** The advice for a name that resembles no offered file's. */
-    String SEARCH_ADVICE = "fileswarm search WORD";
-
     /** The first offers, and whether the limit has cut more off. */
     record Offers(List<FileRow> rows, boolean cut) {}
 

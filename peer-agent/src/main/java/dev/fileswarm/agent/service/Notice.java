@@ -2,6 +2,8 @@ package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.EarlierWording;
 import java.time.Instant;
 import java.util.List;
 
@@ -135,5 +137,13 @@ public sealed interface Notice {
     record AgentStopped() implements Notice {}
 
     /** Anything else worth a line. */
-    record Note(String text) implements Notice {}
+    record Note(String text, @NotPrinted List<Advice.Command> commands) implements Notice {
+        public Note {
+            if (commands == null) commands = EarlierWording.commandsIn(text);
+        }
+
+        public Note(String text) {
+            this(text, List.of());
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
@@ -69,8 +70,8 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
         return ShellWord.of(rollout.reference());
     }
 
-    public String subscribeCommand() {
-        return "fileswarm subscribe " + argument() + " --into DIR";
+    public Advice subscribeCommand() {
+        return Advice.NONE.commandForOthers("subscribe " + argument() + " --into DIR");
     }
 
     /** Such as {@code anna/model v7: canaries first, 1 of 8 live}. */

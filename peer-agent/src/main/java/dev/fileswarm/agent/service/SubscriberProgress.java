@@ -1,6 +1,9 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.EarlierWording;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bytesReceived the part of the version that came over the network
  * @param reason why the subscriber waits or has failed; may have several lines
+ * @param commands those that the reason names
  */
 @NullMarked
 public record SubscriberProgress(
@@ -18,7 +22,21 @@ public record SubscriberProgress(
         long bytesTotal,
         long bytesPerSecond,
         long bytesReceived,
-        @Nullable String reason) {
+        @Nullable String reason,
+        List<Advice.Command> commands) {
+    public SubscriberProgress {
+        if (commands == null) commands = EarlierWording.commandsIn(reason);
+    }
+
+    public SubscriberProgress(
+            State state,
+            long bytesDone,
+            long bytesTotal,
+            long bytesPerSecond,
+            long bytesReceived,
+            @Nullable String reason) {
+        this(state, bytesDone, bytesTotal, bytesPerSecond, bytesReceived, reason, List.of());
+    }
 
     /** The states that a subscriber reports. */
     public enum State {
@@ -42,7 +60,16 @@ public record SubscriberProgress(
         return new SubscriberProgress(State.WAITING, 0, 0, 0, 0, reason);
     }
 
-    public static SubscriberProgress failed(String reason) {
-        return new SubscriberProgress(State.FAILED, 0, 0, 0, 0, reason);
+    public static SubscriberProgress waitingBecause(Advice reason) {
+        return new SubscriberProgress(State.WAITING, 0, 0, 0, 0, reason.text(), reason.commands());
+    }
+
+    public static SubscriberProgress failed(Advice reason) {
+        return new SubscriberProgress(State.FAILED, 0, 0, 0, 0, reason.text(), reason.commands());
+    }
+
+    /** The reason with its commands; empty if there is none. */
+    public Advice explanation() {
+        return reason == null ? Advice.NONE : new Advice(Advice.Kind.GENERAL, reason, commands);
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
@@ -14,7 +15,8 @@ import java.util.List;
 /** What the tracker's refusals mean for a person who asked the agent for something. */
 public final class TrackerProblems {
     /** Advice for a reference that names no artifact. */
-    public static final String LIST_ARTIFACTS = "see what has been pushed: fileswarm list --artifacts";
+    public static final Advice LIST_ARTIFACTS =
+            Advice.of("see what has been pushed: ").command("list --artifacts");
 
     private TrackerProblems() {}
 
@@ -50,7 +52,7 @@ public final class TrackerProblems {
                         AgentException.Kind.FAILED,
                         "not-a-tracker",
                         odd.getMessage(),
-                        "check the tracker's address: fileswarm paths");
+                        Advice.of("check the tracker's address: ").command("paths"));
         };
     }
 
@@ -90,19 +92,22 @@ public final class TrackerProblems {
         };
     }
 
-    private static String adviceFor(TrackerProblemException problem) {
+    private static Advice adviceFor(TrackerProblemException problem) {
         return switch (problem.code()) {
-            case ProblemCode.UNKNOWN_PEER -> "see who is online: fileswarm who";
-            case ProblemCode.PEER_OFFLINE -> "leave a message instead: fileswarm message NAME TEXT";
+            case ProblemCode.UNKNOWN_PEER -> Advice.of("see who is online: ").command("who");
+            case ProblemCode.PEER_OFFLINE ->
+                Advice.of("leave a message instead: ").command("message NAME TEXT");
             case ProblemCode.ARTIFACT_NOT_FOUND -> LIST_ARTIFACTS;
-            case ProblemCode.VERSION_CONFLICT -> "other pushes to this name are running; try again";
-            case ProblemCode.INBOX_FULL -> "try again when the recipient has read some messages";
-            case ProblemCode.MESSAGE_TOO_LONG -> "send it in parts, or offer it as a file";
+            case ProblemCode.VERSION_CONFLICT -> Advice.of("other pushes to this name are running; try again");
+            case ProblemCode.INBOX_FULL -> Advice.of("try again when the recipient has read some messages");
+            case ProblemCode.MESSAGE_TOO_LONG -> Advice.of("send it in parts, or offer it as a file");
             case ProblemCode.TOO_MANY ->
-                "try again in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second");
-            case ProblemCode.NOT_SIGNED_IN -> "the agent is not signed in, as after a ban; see why: fileswarm doctor";
-            case ProblemCode.STORE_UNAVAILABLE -> "try again in a moment";
-            default -> "";
+                Advice.of("try again in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second"));
+            case ProblemCode.NOT_SIGNED_IN ->
+                Advice.of("the agent is not signed in, as after a ban; see why: ")
+                        .command("doctor");
+            case ProblemCode.STORE_UNAVAILABLE -> Advice.of("try again in a moment");
+            default -> Advice.NONE;
         };
     }
 }

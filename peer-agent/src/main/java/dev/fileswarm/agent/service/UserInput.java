@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.base.text.Advice;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,6 +11,10 @@ public final class UserInput {
 
     /** Runs a parser, whose {@link IllegalArgumentException} supplies the message of the error. */
     public static <T> T parse(Supplier<T> parser, ErrorCode code, String advice) throws AgentException {
+        return parse(parser, code, Advice.of(advice));
+    }
+
+    public static <T> T parse(Supplier<T> parser, ErrorCode code, Advice advice) throws AgentException {
         try {
             return parser.get();
         } catch (IllegalArgumentException e) {

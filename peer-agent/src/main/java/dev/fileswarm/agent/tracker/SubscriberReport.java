@@ -32,6 +32,9 @@ public record SubscriberReport(
     /** The tracker's limit, in characters. */
     public static final int MAX_REASON_LENGTH = 2_000;
 
+    /** Starts the line of a reason at which the hook's run for the former version begins. Part of the format: every release reads it. */
+    public static final String REVERT_MARKER = "after switching back";
+
     public SubscriberReport(
             PeerName owner,
             ArtifactName name,

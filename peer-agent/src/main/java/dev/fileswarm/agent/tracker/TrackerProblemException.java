@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.base.text.EarlierWording;
 import java.util.List;
 
 /** The tracker refused, and said why (RFC 9457). {@link #code} is stable; see {@link ProblemCode}. */
@@ -12,16 +13,19 @@ public final class TrackerProblemException extends TrackerException {
     private final String code;
     private final transient List<FieldError> errors;
     private final long retryAfterMillis;
+    private final String peer; // null where the tracker names none
 
     /** One value that the tracker refused. */
     public record FieldError(String field, String message) {}
 
-    TrackerProblemException(int status, String code, String detail, List<FieldError> errors, long retryAfterMillis) {
+    TrackerProblemException(
+            int status, String code, String detail, List<FieldError> errors, long retryAfterMillis, String peer) {
         super(detail, null);
         this.status = status;
         this.code = code;
         this.errors = List.copyOf(errors);
         this.retryAfterMillis = retryAfterMillis;
+        this.peer = peer;
     }
 
     /** The HTTP status. */
@@ -51,6 +55,12 @@ public final class TrackerProblemException extends TrackerException {
     /** How long the tracker asked to wait; 0 where it did not. */
     public long retryAfterMillis() {
         return retryAfterMillis;
+    }
+
+    /** Whether the tracker says that it does not know this name. */
+    public boolean isUnknownPeer(String name) {
+        return is(ProblemCode.UNKNOWN_PEER)
+                && (peer == null ? EarlierWording.namesPeer(detail(), name) : peer.equals(name));
     }
 
     /** Whether the token is no good any more, so that signing in again helps. */

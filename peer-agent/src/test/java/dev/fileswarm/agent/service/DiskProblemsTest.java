@@ -16,7 +16,7 @@ class DiskProblemsTest {
         AgentException failure = DiskProblems.of(StoreException.of(new NoSuchFileException("film.mkv"), "open", path));
 
         assertThat(failure).hasMessage("cannot open " + path + ": no such file or folder");
-        assertThat(failure.advice()).isEmpty();
+        assertThat(failure.advice().text()).isEmpty();
     }
 
     @Test
@@ -28,6 +28,6 @@ class DiskProblemsTest {
 
         assertThat(failure.is(ErrorCode.NO_PERMISSION)).isTrue();
         assertThat(failure).hasMessage("cannot open /data/film.mkv: permission denied");
-        assertThat(failure.advice()).isEqualTo("check its owner and permissions, or choose another folder");
+        assertThat(failure.advice().text()).isEqualTo("check its owner and permissions, or choose another folder");
     }
 }

@@ -10,13 +10,14 @@ class NoticeLinesTest {
     void only_a_terminal_gets_the_plain_wording() {
         Notice back = new Notice.TrackerBack();
 
-        assertThat(NoticeLines.withoutTalk(back, true)).isEqualTo("reconnected to the tracker");
-        assertThat(NoticeLines.withoutTalk(back, false)).isEqualTo("the tracker is back");
+        assertThat(NoticeLines.withoutTalk(back, true).text()).isEqualTo("reconnected to the tracker");
+        assertThat(NoticeLines.withoutTalk(back, false).text()).isEqualTo("the tracker is back");
     }
 
     private static String line(Transports transports) {
         long bytes = transports.tcpBytes() + transports.udpBytes();
-        return NoticeLines.of(new Notice.ServeFinished("ben", "a.bin", "id", bytes, 1.5, transports, "it was enough"));
+        return NoticeLines.of(new Notice.ServeFinished("ben", "a.bin", "id", bytes, 1.5, transports, "it was enough"))
+                .text();
     }
 
     @Test
@@ -40,8 +41,9 @@ class NoticeLinesTest {
         Notice.TableChange more = new Notice.TableChange(true, "a.bin", "ben", "id");
         Notice.TableChange fewer = new Notice.TableChange(false, "a.bin", "ben", "id");
 
-        assertThat(NoticeLines.of(new Notice.TableChanged(1, 0, List.of(more)))).isEqualTo("ben offers a.bin");
-        assertThat(NoticeLines.of(new Notice.TableChanged(0, 1, List.of(fewer))))
+        assertThat(NoticeLines.of(new Notice.TableChanged(1, 0, List.of(more))).text())
+                .isEqualTo("ben offers a.bin");
+        assertThat(NoticeLines.of(new Notice.TableChanged(0, 1, List.of(fewer))).text())
                 .isEqualTo("ben no longer offers a.bin");
     }
 
@@ -49,8 +51,11 @@ class NoticeLinesTest {
     void of_many_offers_only_the_numbers_that_count_are_told() {
         String changed = "the list of files has changed: ";
 
-        assertThat(NoticeLines.of(new Notice.TableChanged(25, 0, List.of()))).isEqualTo(changed + "25 more");
-        assertThat(NoticeLines.of(new Notice.TableChanged(0, 2, List.of()))).isEqualTo(changed + "2 fewer");
-        assertThat(NoticeLines.of(new Notice.TableChanged(1, 2, List.of()))).isEqualTo(changed + "1 more, 2 fewer");
+        assertThat(NoticeLines.of(new Notice.TableChanged(25, 0, List.of())).text())
+                .isEqualTo(changed + "25 more");
+        assertThat(NoticeLines.of(new Notice.TableChanged(0, 2, List.of())).text())
+                .isEqualTo(changed + "2 fewer");
+        assertThat(NoticeLines.of(new Notice.TableChanged(1, 2, List.of())).text())
+                .isEqualTo(changed + "1 more, 2 fewer");
     }
 }

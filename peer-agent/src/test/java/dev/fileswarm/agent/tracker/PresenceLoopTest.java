@@ -155,7 +155,7 @@ class PresenceLoopTest {
     }
 
     private static TrackerProblemException problem(int status, String code) {
-        return new TrackerProblemException(status, code, code, List.of(), 0);
+        return new TrackerProblemException(status, code, code, List.of(), 0, null);
     }
 
     private static TrackerUnreachableException gone() {
@@ -299,7 +299,7 @@ class PresenceLoopTest {
     @Test
     void a_busy_tracker_is_left_alone_for_as_long_as_it_asks() {
         run(1);
-        tracker.down = new TrackerProblemException(429, "too-many", "slowly", List.of(), 120_000);
+        tracker.down = new TrackerProblemException(429, "too-many", "slowly", List.of(), 120_000, null);
         run(125);
 
         assertThat(tracker.heartbeats).hasSize(1);
@@ -373,7 +373,7 @@ class PresenceLoopTest {
 
     @Test
     void nobody_waits_for_a_token_while_the_tracker_wants_to_be_left_alone() {
-        tracker.down = new TrackerProblemException(429, "too-many-requests", "later", List.of(), 60_000);
+        tracker.down = new TrackerProblemException(429, "too-many-requests", "later", List.of(), 60_000, null);
         run(1);
         int before = tracker.signIns.size();
 

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.content.store.Catalogue;
@@ -477,6 +478,6 @@ public final class Agent implements AgentService, AutoCloseable {
         return new AgentException(
                 ErrorCode.HOME_IN_USE,
                 "another agent or download is using " + settings.home(),
-                "wait for it to finish, or stop it: fileswarm stop");
+                Advice.of("wait for it to finish, or stop it: ").command("stop"));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.http.ArtifactReader;
 import dev.fileswarm.agent.gateway.http.ArtifactsRoute;
@@ -84,7 +85,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             throw new AgentException(
                     ErrorCode.HOME_IN_USE,
                     "a download in the foreground is using this home, and a gateway would end with it",
-                    "wait for it to finish, or stop it: fileswarm stop");
+                    Advice.of("wait for it to finish, or stop it: ").command("stop"));
         }
         GatewaySettings settings = GatewaySettings.of(options);
         Running gateway = running;
@@ -95,8 +96,10 @@ public final class Gateways implements GatewayService, AutoCloseable {
                 ErrorCode.HOME_IN_USE,
                 "the agent already runs a gateway with other options, at "
                         + gateway.address().url() + "/",
-                "run \"fileswarm stop\" and repeat this command; or add the options to config.toml, such as"
-                        + " gateway-trust = [\"NAME\"], and restart the agent");
+                Advice.of("run \"")
+                        .command("stop")
+                        .and("\" and repeat this command; or add the options to config.toml, such as"
+                                + " gateway-trust = [\"NAME\"], and restart the agent"));
     }
 
     /** Starts the gateway, which runs until it or the agent is closed. */

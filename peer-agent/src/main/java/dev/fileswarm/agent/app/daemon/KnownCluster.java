@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.service.AgentException;
@@ -98,7 +99,8 @@ public record KnownCluster(String trackerId, PeerKey key) {
                         AgentException.Kind.FAILED,
                         "tracker-unreachable",
                         e.getMessage(),
-                        "check that the tracker is running and that its address is correct: fileswarm paths");
+                        Advice.of("check that the tracker is running and that its address is correct: ")
+                                .command("paths"));
             }
             throw new AgentException(AgentException.Kind.NOT_ALLOWED, "tracker-refused", e.getMessage(), "");
         }

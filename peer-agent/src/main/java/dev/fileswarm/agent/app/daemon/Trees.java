@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -173,7 +174,7 @@ record Trees(
                     AgentException.Kind.USAGE,
                     "name-invalid",
                     String.valueOf(e.getMessage()),
-                    "list the peers: fileswarm who");
+                    Advice.of("list the peers: ").command("who"));
         }
     }
 

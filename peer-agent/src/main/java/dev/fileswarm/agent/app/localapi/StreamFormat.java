@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.app.localapi;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.EarlierWording;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.io.DataInputStream;
@@ -9,6 +11,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Type;
 import java.net.ProtocolException;
+import java.util.List;
+import java.util.Objects;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,18 +43,31 @@ final class StreamFormat {
         void on(byte[] json) throws AgentException, IOException, InterruptedException;
     }
 
-    /** A failure as it travels. */
-    record Failure(AgentException.Kind kind, String code, String message, String advice, String path) {
+    /** A failure as it travels. Releases up to 0.3.0 neither send nor read {@code adviceKind} and {@code commands}. */
+    record Failure(
+            AgentException.Kind kind,
+            String code,
+            String message,
+            String advice,
+            String path,
+            Advice.Kind adviceKind,
+            List<Advice.Command> commands) {
         Failure {
             if (kind == null || message == null) throw new IllegalArgumentException("an error without a message");
         }
 
         static Failure of(AgentException e) {
-            return new Failure(e.kind(), e.code(), e.getMessage(), e.advice(), e.path());
+            Advice advice = e.advice();
+            return new Failure(
+                    e.kind(), e.code(), e.getMessage(), advice.text(), e.path(), advice.kind(), advice.commands());
         }
 
         AgentException toException() {
-            return new AgentException(kind, code, message, advice, path);
+            String text = Objects.requireNonNullElse(advice, "");
+            Advice typed = adviceKind == null || commands == null
+                    ? EarlierWording.advice(text)
+                    : new Advice(adviceKind, text, commands);
+            return new AgentException(kind, code, message, typed, path);
         }
     }
 
@@ -120,7 +137,11 @@ final class StreamFormat {
         return new AgentException(
                 ErrorCode.OTHER_VERSION,
                 "the running agent is of another version (" + what + ")",
-                "restart it and repeat the command: \"fileswarm service restart\" for a service, otherwise \"fileswarm stop\"");
+                Advice.toRepeat("restart it and repeat the command: \"")
+                        .command("service restart")
+                        .and("\" for a service, otherwise \"")
+                        .command("stop")
+                        .and("\""));
     }
 
     private static Object readParts(DataInputStream in, Type resultType, Events events, OutputStream data)

@@ -56,7 +56,10 @@ record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
         return people.unread().stream()
                 .filter(entry -> !entry.notice().isTalk())
                 .map(entry -> new Activity(
-                        entry.number(), entry.at(), NoticeLines.onTerminal(entry.notice()), entry.notice()))
+                        entry.number(),
+                        entry.at(),
+                        NoticeLines.onTerminal(entry.notice()).text(),
+                        entry.notice()))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentException;
@@ -80,7 +81,9 @@ public final class AgentUpgrade {
         throw new AgentException(
                 ErrorCode.OTHER_VERSION,
                 "the running agent is of an earlier release, and is not restarted while it downloads",
-                "repeat the command when the downloads have finished, or first run \"fileswarm stop\"");
+                Advice.toRepeat("repeat the command when the downloads have finished, or first run \"")
+                        .command("stop")
+                        .and("\""));
     }
 
     /** Returns the arguments of this user's background agent, which is known by writing to the home's log. Empty for any other. */

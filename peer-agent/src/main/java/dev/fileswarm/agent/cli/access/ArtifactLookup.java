@@ -2,7 +2,8 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.cli.output.Advice;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -10,8 +11,8 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ArtifactFinder;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.ResolvedVersion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,8 +62,8 @@ public final class ArtifactLookup {
         if (parts.length < 3 || parts[2].isEmpty()) return Optional.empty();
         String pattern = "/" + parts[2];
         return tryParse(parts[0] + "/" + parts[1])
-                .map(reference -> "to select a path inside an artifact, use " + Advice.quoted(reference.toString())
-                        + " --include " + Advice.quoted(pattern));
+                .map(reference -> "to select a path inside an artifact, use " + ShellWord.of(reference.toString())
+                        + " --include " + ShellWord.of(pattern));
     }
 
     private static ContentResolver.Found findFile(String argument, FileLookup files) throws IOException {
@@ -109,7 +110,8 @@ public final class ArtifactLookup {
 
     /** Suggests an artifact where no offered file has a similar name. */
     private CommandFailure withSimilarArtifact(CommandFailure notFound, Reference reference) throws IOException {
-        if (!LookupService.SEARCH_ADVICE.equals(notFound.whatToTry())) return notFound;
+        if (!ErrorCode.FILE_NOT_FOUND.text().equals(notFound.code())
+                || notFound.whatToTry().kind() == Advice.Kind.CORRECTION) return notFound;
         return invocation
                 .member()
                 .lookups()

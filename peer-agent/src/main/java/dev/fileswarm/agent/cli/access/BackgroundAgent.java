@@ -5,6 +5,7 @@ import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -111,13 +112,15 @@ public final class BackgroundAgent {
                 ProblemCode.NOT_SIGNED_IN, "you are not registered at a tracker yet", null, howToGetName(invocation));
     }
 
-    public static String howToGetName(Invocation invocation) {
-        return register(invocation) + "; if you have a join link, first run: fileswarm join 'LINK'";
+    public static Advice howToGetName(Invocation invocation) {
+        return register(invocation)
+                .and("; if you have a join link, first run: ")
+                .command("join 'LINK'");
     }
 
-    public static String register(Invocation invocation) {
+    public static Advice register(Invocation invocation) {
         String name = OwnName.suggested(invocation.surroundings().environment());
-        return "fileswarm register " + name + " (or any other name)";
+        return Advice.ofCommand("register " + name).and(" (or any other name)");
     }
 
     /** Starts one that serves as soon as this process's own has ended, and does not wait for it. */
@@ -136,7 +139,9 @@ public final class BackgroundAgent {
     private static void tellStarted(Invocation invocation, String name) {
         invocation
                 .output()
-                .note("started the agent of " + name + " in the background; stop it with \"fileswarm stop\"");
+                .note(Advice.of("started the agent of " + name + " in the background; stop it with \"")
+                        .command("stop")
+                        .and("\""));
     }
 
     private static Process launch(Invocation invocation, List<String> arguments) throws IOException {
@@ -246,7 +251,9 @@ public final class BackgroundAgent {
         return ErrorLines.lastIn(lines)
                 .map(error -> notStarted(
                         error.why() == null ? error.getMessage() : error.getMessage() + ": " + error.why(),
-                        error.whatToTry() == null ? "see " + log : error.whatToTry()))
+                        error.whatToTry().isEmpty()
+                                ? "see " + log
+                                : error.whatToTry().text()))
                 .orElseGet(() -> notStarted(
                         lines.isEmpty() ? "it exited without an error message" : lines.getLast(), "see " + log));
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.app.page.LimitStore;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -27,7 +28,10 @@ record ConfiguredLimits(Home home) implements LimitStore {
             Config.read(home, Path.of(System.getProperty("user.home"))).set(changes);
         } catch (CommandFailure e) {
             throw new AgentException(
-                    AgentException.Kind.FAILED, e.code(), e.getMessage(), "check the settings: fileswarm doctor");
+                    AgentException.Kind.FAILED,
+                    e.code(),
+                    e.getMessage(),
+                    Advice.of("check the settings: ").command("doctor"));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -175,6 +176,10 @@ public final class GatewayOptions {
     /** The text of an option or a setting, and where it was given. */
     private record Value(String text, String source, boolean isOption) {
         CommandFailure invalid(String what, String advice) {
+            return invalid(what, Advice.of(advice));
+        }
+
+        CommandFailure invalid(String what, Advice advice) {
             return CommandFailure.usage("invalid " + what + " \"" + text + "\" for " + source, advice);
         }
     }
@@ -206,7 +211,8 @@ public final class GatewayOptions {
         try {
             return new PeerName(value.text());
         } catch (IllegalArgumentException e) {
-            throw value.invalid("name", "name one member, as fileswarm who lists it");
+            throw value.invalid(
+                    "name", Advice.of("name one member, as ").command("who").and(" lists it"));
         }
     }
 

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
-import dev.fileswarm.agent.cli.output.Advice;
+import dev.fileswarm.agent.cli.output.AdviceRenderer;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
@@ -51,8 +51,8 @@ public final class Invocation implements AutoCloseable {
         return output;
     }
 
-    public Advice advice() {
-        return Advice.of(surroundings, options);
+    public AdviceRenderer adviceRenderer() {
+        return new AdviceRenderer(surroundings, options);
     }
 
     public Home home() {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
@@ -47,7 +48,7 @@ public final class Leaving {
                 "not-allowed",
                 "this home is registered as " + self + ", not " + named,
                 "you can do this only for your own name",
-                null);
+                Advice.NONE);
     }
 
     /**
@@ -71,13 +72,14 @@ public final class Leaving {
         } catch (ConnectException | AgentEndedException | SocketTimeoutException e) {
             // it is ending already, or was quicker to end than to say so; a stopping server may also never answer
         } catch (AgentException e) {
-            throw CommandFailure.failed("agent-not-stopped", "cannot stop the agent", e.getMessage(), "fileswarm stop");
+            throw CommandFailure.failed(
+                    "agent-not-stopped", "cannot stop the agent", e.getMessage(), Advice.ofCommand("stop"));
         }
         long deadlineNanos = System.nanoTime() + STOP_LIMIT_NANOS;
         while (LocalApiAddress.read(home.agentFile()).equals(Optional.of(address))) {
             if (System.nanoTime() > deadlineNanos) {
                 throw CommandFailure.failed(
-                        "agent-not-stopped", "timed out waiting for the agent to stop", null, "fileswarm stop");
+                        "agent-not-stopped", "timed out waiting for the agent to stop", null, Advice.ofCommand("stop"));
             }
             Thread.sleep(POLL_MILLIS);
         }

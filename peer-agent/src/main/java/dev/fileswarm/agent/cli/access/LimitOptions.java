@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -52,7 +53,8 @@ public final class LimitOptions {
         if (up == null && down == null || BackgroundAgent.running(home).isEmpty()) return;
         String change = (up == null ? "" : " --up " + up) + (down == null ? "" : " --down " + down);
         throw CommandFailure.usage(
-                "the agent is already running, and its limits apply to all transfers", "fileswarm limit" + change);
+                "the agent is already running, and its limits apply to all transfers",
+                Advice.ofCommand("limit" + change));
     }
 
     /** As words of a command line. */

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.app.daemon.OwnSigner;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -70,7 +71,10 @@ public final class Member {
                 ProblemCode.NOT_SIGNED_IN,
                 "you have not joined a tracker yet",
                 "no tracker is running on this machine",
-                "join one: fileswarm join 'LINK'; or start one: fileswarm tracker");
+                Advice.of("join one: ")
+                        .command("join 'LINK'")
+                        .and("; or start one: ")
+                        .command("tracker"));
     }
 
     /** Makes a call in this peer's name. */
@@ -167,6 +171,6 @@ public final class Member {
                 ProblemCode.NOT_SIGNED_IN,
                 "the tracker is for members only",
                 "you are not registered there",
-                "join with the link that it printed: fileswarm join 'LINK' --name NAME");
+                Advice.of("join with the link that it printed: ").command("join 'LINK' --name NAME"));
     }
 }

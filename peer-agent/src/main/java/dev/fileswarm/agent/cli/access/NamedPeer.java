@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.NearestWord;
@@ -56,6 +57,6 @@ public final class NamedPeer {
         return CommandFailure.notFound(
                 ProblemCode.UNKNOWN_PEER,
                 "unknown peer \"" + name + "\"",
-                nearest == null ? "fileswarm who" : "did you mean " + nearest + "?");
+                nearest == null ? Advice.ofCommand("who") : Advice.didYouMean(nearest));
     }
 }

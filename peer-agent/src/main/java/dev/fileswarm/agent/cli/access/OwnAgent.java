@@ -6,6 +6,7 @@ import dev.fileswarm.agent.app.daemon.PortSettings;
 import dev.fileswarm.agent.app.localapi.LocalApi;
 import dev.fileswarm.agent.app.page.WebPage;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.BoundedLog;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
@@ -45,7 +46,7 @@ public final class OwnAgent {
             PortRange ports,
             String bind,
             LimitOptions limits,
-            Consumer<String> lines)
+            Consumer<Advice> lines)
             throws IOException, AgentException {
         Home home = invocation.home();
         PrivateFiles.createFolder(home.folder());

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.tracker.ProblemCode;
@@ -21,6 +22,6 @@ public final class SignedOut {
                 ProblemCode.NOT_SIGNED_IN,
                 name + " is signed out",
                 "commands do not sign in automatically after a logout",
-                "fileswarm register " + name);
+                Advice.ofCommand("register " + name));
     }
 }

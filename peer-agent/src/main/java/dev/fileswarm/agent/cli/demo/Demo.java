@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.demo;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
@@ -46,7 +47,7 @@ public final class Demo implements AutoCloseable {
 
     private final String launcher;
     private final Path folder;
-    private final BiConsumer<String, String> lines;
+    private final BiConsumer<String, Advice> lines;
     private final List<DemoProcess> processes = new CopyOnWriteArrayList<>();
     private final Map<String, AgentService> agents = new HashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -57,7 +58,7 @@ public final class Demo implements AutoCloseable {
      * @param launcher path of the {@code fileswarm} launcher
      * @param lines takes the padded label and the text of each line
      */
-    public Demo(String launcher, BiConsumer<String, String> lines) throws IOException {
+    public Demo(String launcher, BiConsumer<String, Advice> lines) throws IOException {
         this.launcher = launcher;
         this.lines = lines;
         this.folder = Files.createTempDirectory("fileswarm-demo-");
@@ -76,7 +77,7 @@ public final class Demo implements AutoCloseable {
             agent(name)
                     .subscriptions()
                     .subscribe(Subscription.of(REFERENCE, into(name).toString()));
-            say(name, "$ fileswarm subscribe " + REFERENCE + " --into srv");
+            say(name, Advice.of("$ ").command("subscribe " + REFERENCE + " --into srv"));
         }
         boolean isIdentical = rollOut(model);
         say(PUBLISHER, model.change());
@@ -112,7 +113,7 @@ public final class Demo implements AutoCloseable {
 
     /** Pushes the folder, waits for all subscribers, and returns whether their copies are identical to it. */
     private boolean rollOut(DemoModel model) throws IOException, InterruptedException, AgentException, DemoFailure {
-        say(PUBLISHER, "$ fileswarm push " + ARTIFACT + " --wait");
+        say(PUBLISHER, Advice.of("$ ").command("push " + ARTIFACT + " --wait"));
         AgentService publisher = agent(PUBLISHER);
         long uploadedBefore = publisher.status().uploadedBytes();
         long startNanos = System.nanoTime();
@@ -176,6 +177,10 @@ public final class Demo implements AutoCloseable {
     }
 
     private void say(String what, String text) {
+        say(what, Advice.of(text));
+    }
+
+    private void say(String what, Advice text) {
         lines.accept(String.format("  %-11s ", what), text);
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.failure;
 
-import dev.fileswarm.agent.cli.output.Advice;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.output.AdviceRenderer;
 import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.output.JsonLine;
 import dev.fileswarm.agent.cli.output.Output;
@@ -47,7 +48,7 @@ public final class ErrorPrinter {
                         UnknownCommand.of(arguments.subList(arguments.indexOf(word), arguments.size()), surroundings));
             }
         }
-        String help = isRoot ? "fileswarm help" : "fileswarm help " + command.getCommandName();
+        Advice help = isRoot ? Advice.ofCommand("help") : Advice.ofCommand("help " + command.getCommandName());
         return print(UsageFailures.of(exception, arguments, help, surroundings.errIsTerminal()));
     }
 
@@ -70,7 +71,7 @@ public final class ErrorPrinter {
     }
 
     private String whatToTry(CommandFailure failure) {
-        return Advice.of(surroundings, options).complete(failure.whatToTry());
+        return new AdviceRenderer(surroundings, options).renderIfAny(failure.whatToTry());
     }
 
     private void printJson(CommandFailure failure) {
@@ -78,7 +79,7 @@ public final class ErrorPrinter {
         fields.put("code", failure.code());
         fields.put("message", failure.getMessage());
         if (failure.why() != null) fields.put("why", failure.why());
-        if (failure.whatToTry() != null) fields.put("try", whatToTry(failure));
+        if (!failure.whatToTry().isEmpty()) fields.put("try", whatToTry(failure));
         fields.put("exitStatus", failure.status().code());
         surroundings.err().println(JsonLine.of("error", fields));
     }

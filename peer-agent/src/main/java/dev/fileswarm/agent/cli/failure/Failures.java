@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.failure;
 
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -27,7 +28,7 @@ public final class Failures {
         return switch (exception) {
             case CommandFailure failure -> failure;
             case InterruptedException interrupted ->
-                new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", "interrupted", null, null);
+                new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", "interrupted", null, Advice.NONE);
             case IOException cut when Thread.interrupted() -> of(new InterruptedException(), surroundings, options);
             case AgentException failed -> CommandFailure.ofAgent(failed);
             case TrackerException tracker -> TrackerFailures.of(tracker, surroundings, options);
@@ -47,16 +48,17 @@ public final class Failures {
                 "agent-ended",
                 "the agent exited before it answered",
                 "it was stopped or killed",
-                "run the command again; if it fails again: fileswarm doctor");
+                Advice.toRepeat("run the command again; if it fails again: ").command("doctor"));
     }
 
     private static CommandFailure unexpected(Exception exception, Surroundings surroundings, GlobalOptions options) {
-        String logged;
+        Advice logged;
         try {
             Path log = FailureLog.append(Home.choose(surroundings, options.home, options.as), exception);
-            logged = "see the stack trace in " + log;
+            logged = Advice.of("see the stack trace in " + log);
         } catch (IOException | RuntimeException e) {
-            logged = "run the command again (the stack trace could not be saved: " + e.getMessage() + ")";
+            logged = Advice.toRepeat(
+                    "run the command again (the stack trace could not be saved: " + e.getMessage() + ")");
         }
         String why = exception.getMessage() == null ? exception.getClass().getSimpleName() : exception.getMessage();
         return CommandFailure.failed("internal", "internal error", why, logged);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.failure;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -18,7 +19,8 @@ import java.util.stream.Collectors;
 
 /** Says what a failed call to the tracker means for a person, and what to try. */
 final class TrackerFailures {
-    private static final String JOIN = "get the join link from the tracker's operator, then run: fileswarm join 'LINK'";
+    private static final Advice JOIN = Advice.of("get the join link from the tracker's operator, then run: ")
+            .command("join 'LINK'");
 
     private TrackerFailures() {}
 
@@ -33,7 +35,8 @@ final class TrackerFailures {
                         "not-a-tracker",
                         odd.getMessage(),
                         "another service may use that address, or the tracker's version is incompatible",
-                        "use the address that the tracker printed; see the current one: fileswarm paths");
+                        Advice.of("use the address that the tracker printed; see the current one: ")
+                                .command("paths"));
         };
     }
 
@@ -45,19 +48,22 @@ final class TrackerFailures {
                 "tracker-unreachable", "the tracker cannot be reached", why, advice(gone, invocation));
     }
 
-    private static String advice(TrackerUnreachableException gone, Invocation invocation) {
-        String cached = Files.exists(invocation.home().tableFile())
-                ? "; see the last known files: fileswarm list --cached"
-                : "";
+    private static Advice advice(TrackerUnreachableException gone, Invocation invocation) {
+        Advice cached = Files.exists(invocation.home().tableFile())
+                ? Advice.of("; see the last known files: ").command("list --cached")
+                : Advice.NONE;
         if (!invocation.trackers().isNamed())
-            return "join one: fileswarm join 'LINK'; or start one: fileswarm tracker" + cached;
-        return gone.whatToCheck() + cached;
+            return Advice.of("join one: ")
+                    .command("join 'LINK'")
+                    .and("; or start one: ")
+                    .command("tracker")
+                    .and(cached);
+        return Advice.of(gone.whatToCheck()).and(cached);
     }
 
     private static CommandFailure ofProblem(TrackerProblemException problem, Invocation invocation) {
         if (problem.is(ProblemCode.UNKNOWN_PEER)) {
-            Optional<String> self =
-                    invocation.config().name().filter(name -> problem.detail().contains("'" + name + "'"));
+            Optional<String> self = invocation.config().name().filter(problem::isUnknownPeer);
             if (self.isPresent()) return ofRemoved(self.get());
         }
         if (problem.code().equals(ProblemCode.NOT_FOUND)) return ofNoInterface();
@@ -79,7 +85,7 @@ final class TrackerFailures {
                 ProblemCode.UNKNOWN_PEER,
                 "the tracker no longer knows your name, " + self,
                 "its operator has removed or banned it, or its data was reset",
-                "fileswarm register " + self);
+                Advice.ofCommand("register " + self));
     }
 
     /** No call is for a path that a tracker does not have. */
@@ -98,7 +104,7 @@ final class TrackerFailures {
                 problem.code(),
                 "you have not joined this tracker yet",
                 "it uses HTTPS, so every machine must join it, including its own",
-                "join with the link that it printed: fileswarm join 'LINK'");
+                Advice.of("join with the link that it printed: ").command("join 'LINK'"));
     }
 
     private static CommandFailure ofWrongSecret() {
@@ -124,24 +130,27 @@ final class TrackerFailures {
         };
     }
 
-    private static String advice(TrackerProblemException problem) {
+    private static Advice advice(TrackerProblemException problem) {
         return switch (problem.code()) {
-            case ProblemCode.NOT_SIGNED_IN, ProblemCode.TOKEN_EXPIRED -> "fileswarm register NAME";
-            case ProblemCode.NAME_TAKEN -> "choose another name: fileswarm register NAME";
+            case ProblemCode.NOT_SIGNED_IN, ProblemCode.TOKEN_EXPIRED -> Advice.ofCommand("register NAME");
+            case ProblemCode.NAME_TAKEN -> Advice.of("choose another name: ").command("register NAME");
             case ProblemCode.BAD_SIGNATURE ->
-                "restore the key that owns this name, or choose another: fileswarm register NAME";
+                Advice.of("restore the key that owns this name, or choose another: ")
+                        .command("register NAME");
             case ProblemCode.JOIN_SECRET_REQUIRED -> JOIN;
             case ProblemCode.INVITATION_EXPIRED, ProblemCode.INVITATION_REVOKED, ProblemCode.INVITATION_USED_UP ->
-                "with the new link, run: fileswarm join 'LINK'";
-            case ProblemCode.INVITATION_NOT_FOUND -> "fileswarm admin invitations --all";
-            case ProblemCode.UNKNOWN_PEER -> "list the peers: fileswarm who";
-            case ProblemCode.BANNED -> "contact the tracker's operator";
+                Advice.of("with the new link, run: ").command("join 'LINK'");
+            case ProblemCode.INVITATION_NOT_FOUND -> Advice.ofCommand("admin invitations --all");
+            case ProblemCode.UNKNOWN_PEER -> Advice.of("list the peers: ").command("who");
+            case ProblemCode.BANNED -> Advice.of("contact the tracker's operator");
             case ProblemCode.TOO_MANY ->
-                "retry in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second");
-            case ProblemCode.STORE_UNAVAILABLE -> "retry in a moment; if it persists, check the tracker's log";
+                Advice.of("retry in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second"));
+            case ProblemCode.STORE_UNAVAILABLE ->
+                Advice.of("retry in a moment; if it persists, check the tracker's log");
             case ProblemCode.HOST_NOT_VERIFIED ->
-                "check that the agent runs and that its port is forwarded: fileswarm doctor";
-            default -> null;
+                Advice.of("check that the agent runs and that its port is forwarded: ")
+                        .command("doctor");
+            default -> Advice.NONE;
         };
     }
 }

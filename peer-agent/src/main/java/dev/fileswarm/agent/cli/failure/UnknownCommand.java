@@ -1,7 +1,8 @@
 package dev.fileswarm.agent.cli.failure;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
-import dev.fileswarm.agent.cli.output.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 /** The error for an unknown command, with the corrected command line if one can be guessed. */
 @NullMarked
 public final class UnknownCommand {
-    private static final String LIST_COMMANDS = "fileswarm help";
+    private static final Advice LIST_COMMANDS = Advice.ofCommand("help");
 
     /** Other programs use these words for both files and messages. */
     private static final Set<String> SENDING = Set.of("send", "cp", "copy");
@@ -33,7 +34,7 @@ public final class UnknownCommand {
                 : NearestWord.toCommand(word, surroundings.program().commandsAndLauncherWords());
         return nearest == null
                 ? CommandFailure.usage(unknown(word), LIST_COMMANDS)
-                : CommandFailure.usage(didYouMean(word, nearest), "fileswarm help " + nearest);
+                : CommandFailure.usage(didYouMean(word, nearest), Advice.ofCommand("help " + nearest));
     }
 
     /** For a command line from its unknown word on. */
@@ -62,22 +63,26 @@ public final class UnknownCommand {
         boolean hasSecret = meant.stream().anyMatch(argument -> argument.contains("#") || argument.contains("://"));
         String line = hasSecret
                 ? "help " + meant.getFirst()
-                : meant.stream().map(Advice::quoted).collect(Collectors.joining(" "));
-        return CommandFailure.usage(didYouMean(word, meant.getFirst()), "fileswarm " + line);
+                : meant.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+        return CommandFailure.usage(didYouMean(word, meant.getFirst()), Advice.ofCommand(line));
     }
 
-    private static String howToSend(List<String> words, Surroundings surroundings) {
+    private static Advice howToSend(List<String> words, Surroundings surroundings) {
         for (String argument : words.subList(1, words.size())) {
             try {
                 var path = surroundings.workingFolder().resolve(argument);
-                if (Files.isRegularFile(path)) return "share the file: fileswarm offer " + Advice.quoted(argument);
+                if (Files.isRegularFile(path))
+                    return Advice.of("share the file: ").command("offer " + ShellWord.of(argument));
                 if (!argument.isEmpty() && Files.isDirectory(path))
-                    return "share the folder: fileswarm push " + Advice.quoted(argument);
+                    return Advice.of("share the folder: ").command("push " + ShellWord.of(argument));
             } catch (InvalidPathException notAPath) {
                 break;
             }
         }
-        return "share a file: fileswarm offer FILE; send text: fileswarm message NAME TEXT";
+        return Advice.of("share a file: ")
+                .command("offer FILE")
+                .and("; send text: ")
+                .command("message NAME TEXT");
     }
 
     private static String didYouMean(String word, String command) {

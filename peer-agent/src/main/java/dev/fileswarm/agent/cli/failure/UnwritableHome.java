@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.failure;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
@@ -19,7 +20,9 @@ final class UnwritableHome {
     static CommandFailure advise(CommandFailure failure, Surroundings surroundings, GlobalOptions options) {
         if (failure.code() == null || !CODES.contains(failure.code()) || !isAboutHome(failure, surroundings, options))
             return failure;
-        String advice = failure.whatToTry() == null ? ADVICE : failure.whatToTry() + "; " + ADVICE;
+        Advice advice = failure.whatToTry().isEmpty()
+                ? Advice.of(ADVICE)
+                : failure.whatToTry().and("; " + ADVICE);
         return new CommandFailure(failure.status(), failure.code(), failure.getMessage(), failure.why(), advice);
     }
 

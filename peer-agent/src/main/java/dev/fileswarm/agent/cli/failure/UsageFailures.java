@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.failure;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -26,7 +27,7 @@ final class UsageFailures {
      * @param arguments the whole command line
      * @param help names the command that shows what may be given
      */
-    static CommandFailure of(ParameterException exception, List<String> arguments, String help, boolean isOnTerminal) {
+    static CommandFailure of(ParameterException exception, List<String> arguments, Advice help, boolean isOnTerminal) {
         return switch (exception) {
             case UnmatchedArgumentException unmatched -> unmatched(unmatched, arguments, help);
             case MissingParameterException missing -> missing(missing, arguments, help);
@@ -37,7 +38,7 @@ final class UsageFailures {
         };
     }
 
-    private static CommandFailure unmatched(UnmatchedArgumentException unmatched, List<String> arguments, String help) {
+    private static CommandFailure unmatched(UnmatchedArgumentException unmatched, List<String> arguments, Advice help) {
         List<String> words = unmatched.getUnmatched();
         String first = words.isEmpty() ? "" : words.getFirst();
         if (first.isEmpty()) return empty("an argument", help);
@@ -45,7 +46,7 @@ final class UsageFailures {
             return failure(
                     "unexpected argument \"" + first + "\"",
                     "everything after -- is an argument",
-                    "put options before the --");
+                    Advice.of("put options before the --"));
         if (!unmatched.isUnknownOption())
             return failure(
                     "unexpected argument \"" + first + "\"",
@@ -56,7 +57,8 @@ final class UsageFailures {
                                     .positionalParameters()
                                     .isEmpty()
                             ? help
-                            : "quote names that contain spaces, or see: " + help);
+                            : Advice.of("quote names that contain spaces, or see: ")
+                                    .and(help));
         String option = first.split("=", 2)[0];
         String nearest = NearestWord.to(option, options(unmatched.getCommandLine()));
         return failure(
@@ -69,11 +71,11 @@ final class UsageFailures {
         return end >= 0 && !arguments.subList(0, end).contains(word);
     }
 
-    private static CommandFailure empty(String what, String help) {
+    private static CommandFailure empty(String what, Advice help) {
         return failure(what + " is empty", "a shell variable may be unset", help);
     }
 
-    private static CommandFailure missing(MissingParameterException missing, List<String> arguments, String help) {
+    private static CommandFailure missing(MissingParameterException missing, List<String> arguments, Advice help) {
         List<ArgSpec> lacking = missing.getMissing();
         if (lacking.size() == 1 && lacking.getFirst() instanceof OptionSpec option) {
             boolean isLeftOut = option.required() && !arguments.contains(option.longestName());
@@ -91,7 +93,7 @@ final class UsageFailures {
                 help);
     }
 
-    private static CommandFailure wrongValue(ParameterException wrong, String help, boolean isOnTerminal) {
+    private static CommandFailure wrongValue(ParameterException wrong, Advice help, boolean isOnTerminal) {
         ArgSpec argument = wrong.getArgSpec();
         String label = label(argument);
         if ("".equals(wrong.getValue())) return empty(label, help);
@@ -129,7 +131,7 @@ final class UsageFailures {
         return command.getParent() == null ? null : "expected \"" + Synopsis.of(command.getCommandSpec()) + "\"";
     }
 
-    private static CommandFailure failure(String message, String why, String whatToTry) {
+    private static CommandFailure failure(String message, String why, Advice whatToTry) {
         return new CommandFailure(
                 ExitStatus.USAGE, "usage", Printable.of(message), why == null ? null : Printable.of(why), whatToTry);
     }

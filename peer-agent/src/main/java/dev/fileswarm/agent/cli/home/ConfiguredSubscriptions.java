@@ -40,8 +40,9 @@ public final class ConfiguredSubscriptions {
                 }
                 subscriptions.add(subscription);
             } catch (IllegalArgumentException | CommandFailure e) {
-                String why =
-                        e instanceof CommandFailure failure ? String.join("; ", failure.sentences()) : e.getMessage();
+                String why = e instanceof CommandFailure failure
+                        ? failure.inOneLine().text()
+                        : e.getMessage();
                 throw CommandFailure.failed(
                         "bad-config",
                         "invalid " + config.locateTable(KEY, subscriptions.size()),

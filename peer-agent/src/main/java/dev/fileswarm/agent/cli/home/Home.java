@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.home;
 import dev.fileswarm.agent.app.daemon.KnownCluster;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
@@ -33,7 +34,8 @@ public record Home(Path folder, Path shared) {
             return new Home(folder.resolve("as").resolve(new PeerName(as).lowerCase()), folder);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
-                    "--as \"" + Printable.escaped(as) + "\": " + e.getMessage(), "fileswarm --as bob COMMAND");
+                    "--as \"" + Printable.escaped(as) + "\": " + e.getMessage(),
+                    Advice.NONE.commandForOthers("--as bob COMMAND"));
         }
     }
 

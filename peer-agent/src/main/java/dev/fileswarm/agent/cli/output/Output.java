@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.output;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
@@ -19,7 +20,7 @@ public final class Output {
     private final boolean quiet;
     private final boolean isForPerson;
     private final boolean progress;
-    private final Advice advice;
+    private final AdviceRenderer renderer;
     private final Screen outScreen;
     private final Screen errScreen;
     private final ProgressLine progressLine;
@@ -32,7 +33,7 @@ public final class Output {
         this.quiet = options.quiet;
         this.isForPerson = surroundings.outIsTerminal() && isChatty;
         this.progress = surroundings.errIsTerminal() && isChatty;
-        this.advice = Advice.of(surroundings, options);
+        this.renderer = new AdviceRenderer(surroundings, options);
         this.outScreen = Screen.ofOut(surroundings);
         this.errScreen = Screen.ofErr(surroundings);
         this.progressLine = new ProgressLine(err, errScreen::columns);
@@ -74,7 +75,11 @@ public final class Output {
     public synchronized void paragraph(String label, String text) {
         if (json) return;
         progressLine.eraseIfDrawn();
-        out.println(outScreen.labelled(Style.PLAIN, label, advice.complete(text)));
+        out.println(outScreen.labelled(Style.PLAIN, label, text));
+    }
+
+    public void paragraph(String label, Advice advice) {
+        paragraph(label, renderer.render(advice));
     }
 
     /** Confirms that something was done: a sentence for people, left out with {@code --quiet}. */
@@ -82,8 +87,17 @@ public final class Output {
         if (!quiet) paragraph("", sentence);
     }
 
+    public void done(Advice advice) {
+        done(renderer.render(advice));
+    }
+
+    /** The advice as it would be printed. */
+    public String render(Advice advice) {
+        return renderer.render(advice);
+    }
+
     /** Chooses the wording of a line on stdout. Scripts rely on what a pipe gets, so that text never changes. */
-    public String wording(String onTerminal, String inPipe) {
+    public <T> T wording(T onTerminal, T inPipe) {
         return isForPerson ? onTerminal : inPipe;
     }
 
@@ -92,9 +106,17 @@ public final class Output {
         if (!quiet) printNote("note", Style.FAINT, "fileswarm: ", sentence);
     }
 
+    public void note(Advice advice) {
+        note(renderer.render(advice));
+    }
+
     /** Something that a person should look into; shown with {@code --quiet} too. */
     public synchronized void warn(String sentence) {
         printNote("warning", Style.WARNING, "fileswarm: warning: ", sentence);
+    }
+
+    public void warn(Advice advice) {
+        warn(renderer.render(advice));
     }
 
     /** A question as it is to be put on stderr: whoever reads JSON there gets no other line. */
@@ -141,8 +163,7 @@ public final class Output {
         if (out.checkError()) throw ProcessOutput.notWritten(out);
     }
 
-    private void printNote(String type, Style style, String prefix, String text) {
-        String sentence = advice.complete(text);
+    private void printNote(String type, Style style, String prefix, String sentence) {
         if (progress) progressLine.erase();
         if (json) err.println(JsonLine.of(type, Map.of("message", sentence)));
         else err.println(errScreen.labelled(style, prefix, sentence));

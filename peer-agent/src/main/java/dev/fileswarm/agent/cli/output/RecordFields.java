@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.output;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.service.NotPrinted;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ public final class RecordFields {
     public static Map<String, Object> of(Record value) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (RecordComponent component : value.getClass().getRecordComponents()) {
+            if (component.isAnnotationPresent(NotPrinted.class)) continue;
             try {
                 Object field = field(component.getAccessor().invoke(value));
                 boolean isOmitted = field == null && component.getAccessor().isAnnotationPresent(JsonInclude.class);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
@@ -7,15 +8,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * Ends a command with words for the person who gave it.
  *
  * <p>{@code code} is stable and meant for scripts; the message says what happened, {@code why} the reason, and {@code
- * whatToTry} the next step. The latter two may be null.
+ * whatToTry} the next step. The reason may be null. A next step that names no command may be given as a string.
  */
 public final class CommandFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -23,14 +21,18 @@ public final class CommandFailure extends RuntimeException {
     private final ExitStatus status;
     private final String code;
     private final String why;
-    private final String whatToTry;
+    private final transient Advice whatToTry;
     private final String path;
 
-    public CommandFailure(ExitStatus status, String code, String message, String why, String whatToTry) {
+    public CommandFailure(ExitStatus status, String code, String message, String why, Advice whatToTry) {
         this(status, code, message, why, whatToTry, null);
     }
 
-    private CommandFailure(ExitStatus status, String code, String message, String why, String whatToTry, String path) {
+    public CommandFailure(ExitStatus status, String code, String message, String why, String whatToTry) {
+        this(status, code, message, why, Advice.of(whatToTry));
+    }
+
+    private CommandFailure(ExitStatus status, String code, String message, String why, Advice whatToTry, String path) {
         super(message);
         this.status = status;
         this.code = code;
@@ -39,20 +41,36 @@ public final class CommandFailure extends RuntimeException {
         this.path = path;
     }
 
-    public static CommandFailure usage(String message, String whatToTry) {
+    public static CommandFailure usage(String message, Advice whatToTry) {
         return new CommandFailure(ExitStatus.USAGE, "usage", message, null, whatToTry);
     }
 
-    public static CommandFailure notFound(String code, String message, String whatToTry) {
+    public static CommandFailure usage(String message, String whatToTry) {
+        return usage(message, Advice.of(whatToTry));
+    }
+
+    public static CommandFailure notFound(String code, String message, Advice whatToTry) {
         return new CommandFailure(ExitStatus.NOT_FOUND, code, message, null, whatToTry);
     }
 
-    public static CommandFailure failed(String code, String message, String why, String whatToTry) {
+    public static CommandFailure notFound(String code, String message, String whatToTry) {
+        return notFound(code, message, Advice.of(whatToTry));
+    }
+
+    public static CommandFailure failed(String code, String message, String why, Advice whatToTry) {
         return new CommandFailure(ExitStatus.FAILED, code, message, why, whatToTry);
     }
 
-    public static CommandFailure notAllowed(String code, String message, String why, String whatToTry) {
+    public static CommandFailure failed(String code, String message, String why, String whatToTry) {
+        return failed(code, message, why, Advice.of(whatToTry));
+    }
+
+    public static CommandFailure notAllowed(String code, String message, String why, Advice whatToTry) {
         return new CommandFailure(ExitStatus.NOT_ALLOWED, code, message, why, whatToTry);
+    }
+
+    public static CommandFailure notAllowed(String code, String message, String why, String whatToTry) {
+        return notAllowed(code, message, why, Advice.of(whatToTry));
     }
 
     public static CommandFailure ofAgent(AgentException failed) {
@@ -64,8 +82,8 @@ public final class CommandFailure extends RuntimeException {
             case NO_PEERS -> ExitStatus.NO_PEERS;
             case INTEGRITY -> ExitStatus.INTEGRITY;
         };
-        String advice = failed.advice().isEmpty() ? null : failed.advice();
-        return new CommandFailure(status, failed.code(), failed.getMessage(), null, advice, failed.path());
+
+        return new CommandFailure(status, failed.code(), failed.getMessage(), null, failed.advice(), failed.path());
     }
 
     public static CommandFailure ofDisk(FileSystemException disk) {
@@ -78,15 +96,16 @@ public final class CommandFailure extends RuntimeException {
                         "file-access",
                         "cannot open " + file,
                         "permission denied",
-                        "check its owner and permissions",
+                        Advice.of("check its owner and permissions"),
                         file);
             default -> ofAgent(DiskProblems.of(StoreException.of(disk, "use", Path.of(file))));
         };
     }
 
     /** What happened, why, and what to try, as far as that is known. */
-    public List<String> sentences() {
-        return Stream.of(getMessage(), why, whatToTry).filter(Objects::nonNull).toList();
+    public Advice inOneLine() {
+        Advice problem = Advice.of(why == null ? getMessage() : getMessage() + "; " + why);
+        return whatToTry.isEmpty() ? problem : problem.and("; ").and(whatToTry);
     }
 
     public ExitStatus status() {
@@ -101,7 +120,7 @@ public final class CommandFailure extends RuntimeException {
         return why;
     }
 
-    public String whatToTry() {
+    public Advice whatToTry() {
         return whatToTry;
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
+import dev.fileswarm.agent.base.text.Advice;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,7 +52,8 @@ public final class ProcessOutput extends PrintStream {
 
     /** What to tell where an answer did not get out. */
     public static CommandFailure notWritten(PrintStream stream) {
-        return CommandFailure.failed("output-closed", "cannot write to standard output", whyNotWritten(stream), null);
+        return CommandFailure.failed(
+                "output-closed", "cannot write to standard output", whyNotWritten(stream), Advice.NONE);
     }
 
     /** Why something could not be written, for people. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.values;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -21,6 +22,10 @@ public final class MissingPath {
      * @param kind what was expected, such as "file"
      */
     public static CommandFailure failure(Path path, String code, String kind, String advice) {
+        return failure(path, code, kind, Advice.of(advice));
+    }
+
+    public static CommandFailure failure(Path path, String code, String kind, Advice advice) {
         return undecodable(path, code)
                 .orElseGet(() -> CommandFailure.notFound(
                         code, "no such " + kind + ": " + Printable.escaped(path.toString()), advice));

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.store;
 
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.Manifests;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -97,7 +98,7 @@ final class CatalogueTables {
                         StoreException.Kind.LOCKED,
                         file,
                         file + " is in use by another process",
-                        "wait for it, or stop it: fileswarm stop");
+                        Advice.of("wait for it, or stop it: ").command("stop"));
             case DataUtils.ERROR_FILE_CORRUPT,
                     DataUtils.ERROR_UNSUPPORTED_FORMAT,
                     DataUtils.ERROR_SERIALIZATION,

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -233,7 +234,7 @@ public final class PartFile implements AutoCloseable {
                         StoreException.Kind.DISK_FAILED,
                         names.data(),
                         "verifying " + names.data() + " was interrupted",
-                        "run the command again",
+                        Advice.toRepeat("run the command again"),
                         e);
             }
         }
@@ -434,7 +435,7 @@ public final class PartFile implements AutoCloseable {
                 StoreException.Kind.DISK_FAILED,
                 names.data(),
                 "the partial file " + names.data() + " was deleted",
-                "run the same command again to start over",
+                Advice.toRepeat("run the same command again to start over"),
                 cause);
     }
 

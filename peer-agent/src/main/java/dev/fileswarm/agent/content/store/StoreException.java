@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.base.text.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -12,7 +13,7 @@ public final class StoreException extends IOException {
     private final Kind kind;
     private final transient Path path;
     private final String problem;
-    private final String advice;
+    private final transient Advice advice;
 
     /** What is the matter. */
     public enum Kind {
@@ -41,7 +42,15 @@ public final class StoreException extends IOException {
     }
 
     StoreException(Kind kind, Path path, String problem, String advice, Throwable cause) {
-        super(advice.isEmpty() ? problem : problem + "; " + advice, cause);
+        this(kind, path, problem, Advice.of(advice), cause);
+    }
+
+    public StoreException(Kind kind, Path path, String problem, Advice advice) {
+        this(kind, path, problem, advice, null);
+    }
+
+    StoreException(Kind kind, Path path, String problem, Advice advice, Throwable cause) {
+        super(advice.isEmpty() ? problem : problem + "; " + advice.text(), cause);
         this.problem = problem;
         this.advice = advice;
         this.kind = kind;
@@ -59,7 +68,7 @@ public final class StoreException extends IOException {
     }
 
     /** What to try; empty if there is nothing to try. */
-    public String advice() {
+    public Advice advice() {
         return advice;
     }
 

@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.tracker.SubscriberReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Objects;
@@ -56,7 +58,7 @@ final class Activation {
             return;
         }
         FolderRecord.Failure failure =
-                FolderRecord.Failure.of(change.counter(), change.attempt(), subscription, problem.get());
+                FolderRecord.Failure.of(change.counter(), change.attempt(), subscription, Advice.of(problem.get()));
         try {
             folder.save(folder.state().failed(failure).switching(change.reverted()));
         } catch (StoreException e) { // a full disk may be why the hook failed, and must not prevent the revert
@@ -69,7 +71,7 @@ final class Activation {
             throws IOException, InterruptedException {
         folder.link(change.to());
         FolderRecord.Failure failure = hook.run(folder, change)
-                .map(problem -> cause.followedBy("after switching back, " + problem))
+                .map(problem -> cause.followedBy(SubscriberReport.REVERT_MARKER + ", " + problem))
                 .orElse(cause);
         folder.save(folder.state().failed(failure).liveAt(change.to()));
     }

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.EarlierWording;
 import dev.fileswarm.agent.service.Subscription;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -70,14 +72,23 @@ record FolderRecord(
      * A failed try, which is not repeated.
      *
      * @param settings a hash of the subscription's settings, since new ones deserve a new try
+     * @param commands those that the reason names
      */
-    record Failure(long counter, int attempt, int settings, String reason) {
-        static Failure of(long counter, int attempt, Subscription subscription, String reason) {
-            return new Failure(counter, attempt, hash(subscription), reason);
+    record Failure(long counter, int attempt, int settings, String reason, List<Advice.Command> commands) {
+        Failure {
+            if (commands == null) commands = EarlierWording.commandsIn(reason);
+        }
+
+        static Failure of(long counter, int attempt, Subscription subscription, Advice reason) {
+            return new Failure(counter, attempt, hash(subscription), reason.text(), reason.commands());
         }
 
         Failure followedBy(String more) {
-            return new Failure(counter, attempt, settings, reason + ";\n" + more);
+            return new Failure(counter, attempt, settings, reason + ";\n" + more, commands);
+        }
+
+        Advice explanation() {
+            return new Advice(Advice.Kind.GENERAL, reason, commands);
         }
 
         boolean holdsFor(Goal goal, Subscription subscription) {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -49,7 +50,7 @@ final class Follower {
             Artifacts artifacts,
             KnownFolders known,
             Semaphore downloadSlots,
-            Consumer<String> notices,
+            Consumer<Advice> notices,
             Runnable onChange) {}
 
     private final Subscription subscription;
@@ -200,7 +201,7 @@ final class Follower {
         status.showLeftovers(leftovers);
         for (Leftover left : leftovers) {
             if (!known.contains(left.folder()))
-                context.notices().accept("kept " + left.folder() + ": " + left.reason());
+                context.notices().accept(Advice.of("kept " + left.folder() + ": " + left.reason()));
         }
     }
 
@@ -240,7 +241,7 @@ final class Follower {
         try {
             versions.tendCurrent(downloaderOf(goal.version()));
         } catch (AgentException | IOException e) {
-            log.warn("cannot restore the files of {}: {}", path, Reasons.of(e));
+            log.warn("cannot restore the files of {}: {}", path, Reasons.of(e).text());
         }
     }
 
@@ -254,8 +255,9 @@ final class Follower {
         if (subscription.onUpdate() != null) status.show(goal, complete(goal, State.STAGED, "the hook is running"));
         activation.activate(version.number(), goal);
         FolderRecord.Failure ofHook = folder.state().failure();
-        if (ofHook == null) context.notices().accept(version.reference() + " is live in " + folder.current());
-        else fail(goal, ofHook.reason());
+        if (ofHook == null)
+            context.notices().accept(Advice.of(version.reference() + " is live in " + folder.current()));
+        else fail(goal, ofHook.explanation());
     }
 
     private void showOutcome(Goal goal, SubscribedFolder folder, KeptVersions versions)
@@ -273,13 +275,13 @@ final class Follower {
         if (left.isEmpty()) status.show(goal, complete(goal, State.LIVE, null));
         else if (left.edited().isEmpty())
             showProblem(goal, SubscriberProgress.waiting(Reasons.missing(left, version.number())));
-        else showProblem(goal, SubscriberProgress.failed(Reasons.edited(left, folder.current())));
+        else showProblem(goal, SubscriberProgress.failed(Advice.of(Reasons.edited(left, folder.current()))));
     }
 
     /** Tells the user once, although the problem is found at every check. */
     private void showProblem(Goal goal, SubscriberProgress problem) {
         if (!problem.equals(status.snapshot().progress()))
-            context.notices().accept(reference + ": " + problem.reason());
+            context.notices().accept(Advice.of(reference + ": ").and(problem.explanation()));
         status.show(goal, problem);
     }
 
@@ -294,10 +296,12 @@ final class Follower {
         receivedCounter = goal.counter();
     }
 
-    private void fail(Goal goal, String reason) {
+    private void fail(Goal goal, Advice reason) {
         failure = FolderRecord.Failure.of(goal.counter(), goal.attempt(), subscription, reason);
         context.notices()
-                .accept("the update of " + path + " to " + goal.version().reference() + " failed: " + reason);
+                .accept(Advice.of("the update of " + path + " to "
+                                + goal.version().reference() + " failed: ")
+                        .and(reason));
         status.show(goal, SubscriberProgress.failed(reason));
     }
 
@@ -305,7 +309,7 @@ final class Follower {
     private boolean showsFailure(Goal goal) {
         FolderRecord.Failure held = failure;
         if (held == null || !held.holdsFor(goal, subscription)) return false;
-        status.show(goal, SubscriberProgress.failed(held.reason()));
+        status.show(goal, SubscriberProgress.failed(held.explanation()));
         return true;
     }
 

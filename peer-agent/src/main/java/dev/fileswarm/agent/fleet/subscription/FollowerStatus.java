@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
@@ -47,7 +48,7 @@ final class FollowerStatus {
     private @Nullable Assignment refused;
 
     @GuardedBy("this")
-    private String refusal = "";
+    private Advice refusal = Advice.NONE;
 
     @GuardedBy("this")
     private boolean isStopping;
@@ -110,7 +111,7 @@ final class FollowerStatus {
     }
 
     /** Records an assignment that failed verification, which leaves the goal as it is. Returns whether that is news. */
-    synchronized boolean refuse(Assignment assignment, String reason) {
+    synchronized boolean refuse(Assignment assignment, Advice reason) {
         boolean isNews = refused == null || !reason.equals(refusal);
         refused = assignment;
         refusal = reason;

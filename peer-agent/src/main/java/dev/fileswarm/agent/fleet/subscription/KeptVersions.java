@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -40,7 +41,7 @@ final class KeptVersions {
     private final VersionStore store;
     private final Retention retention;
     private final FollowerStatus status;
-    private final Consumer<String> notices;
+    private final Consumer<Advice> notices;
     private long wireBytes;
     private long lastSealed;
     private boolean wasSealedWhole;
@@ -50,7 +51,7 @@ final class KeptVersions {
             Subscription subscription,
             VersionStore store,
             FollowerStatus status,
-            Consumer<String> notices) {
+            Consumer<Advice> notices) {
         this.folder = folder;
         this.subscription = subscription;
         this.store = store;
@@ -157,8 +158,8 @@ final class KeptVersions {
                 Files.move(files.locate(entry), moved);
             }
         }
-        notices.accept("moved the edited " + Changes.name(edited) + " from " + folder.folderOf(version.number())
-                + " to " + aside);
+        notices.accept(Advice.of("moved the edited " + Changes.name(edited) + " from "
+                + folder.folderOf(version.number()) + " to " + aside));
         return files.changes();
     }
 
@@ -176,7 +177,8 @@ final class KeptVersions {
         seal(version);
         Changes left = files.changes();
         if (left.missing().isEmpty())
-            notices.accept("restored " + Changes.name(changes.missing()) + " in " + folder.folderOf(version.number()));
+            notices.accept(Advice.of(
+                    "restored " + Changes.name(changes.missing()) + " in " + folder.folderOf(version.number())));
         return left;
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Subscription;
@@ -15,24 +16,22 @@ import org.jspecify.annotations.Nullable;
 final class Reasons {
     private Reasons() {}
 
-    static String of(Exception failure) {
+    static Advice of(Exception failure) {
         return switch (failure) {
             case AgentException known -> join(known.getMessage(), known.advice());
             case StoreException disk -> join(disk.problem(), disk.advice());
             case FileSystemException disk ->
                 of(StoreException.of(disk, "use", Path.of(String.valueOf(disk.getFile()))));
             case UncheckedIOException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
-            case IOException other when other.getMessage() != null -> other.getMessage();
-            default -> failure.toString();
+            case IOException other when other.getMessage() != null -> Advice.of(other.getMessage());
+            default -> Advice.of(failure.toString());
         };
     }
 
     /** A subscriber has run no command that it could repeat. */
-    private static String join(@Nullable String problem, String advice) {
-        return problem
-                + (advice.isEmpty() || advice.contains("the command") || advice.contains("same command")
-                        ? ""
-                        : "; " + advice);
+    private static Advice join(@Nullable String problem, Advice advice) {
+        boolean isUseful = !advice.isEmpty() && advice.kind() != Advice.Kind.REPEAT;
+        return isUseful ? Advice.of(problem + "; ").and(advice) : Advice.of(problem);
     }
 
     static String lostState(Subscription subscription) {

@@ -49,7 +49,7 @@ final class Retention {
             try {
                 if (user.isEmpty()) reason = remove(version);
             } catch (IOException e) {
-                reason = Optional.of("it cannot be removed: " + Reasons.of(e));
+                reason = Optional.of("it cannot be removed: " + Reasons.of(e).text());
             }
             if (reason.isPresent())
                 leftovers.add(new Leftover(path.toString(), sizeOf(path), user.isPresent(), reason.get()));

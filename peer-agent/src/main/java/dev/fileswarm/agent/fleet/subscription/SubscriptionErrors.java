@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -27,7 +28,7 @@ final class SubscriptionErrors {
         return new AgentException(
                 ErrorCode.SUBSCRIPTION_NOT_FOUND,
                 "no such subscription: \"" + word + "\"",
-                "list them: fileswarm subscriptions");
+                Advice.of("list them: ").command("subscriptions"));
     }
 
     static AgentException configured(Subscription subscription) {
@@ -42,8 +43,8 @@ final class SubscriptionErrors {
         return new AgentException(
                 ErrorCode.SUBSCRIPTION_CONFLICT,
                 "this machine already keeps " + existing.reference() + " in " + existing.folder(),
-                "a tag has one folder, and a folder one artifact; to change that, first run: fileswarm unsubscribe "
-                        + ShellWord.of(existing.reference()));
+                Advice.of("a tag has one folder, and a folder one artifact; to change that, first run: ")
+                        .command("unsubscribe " + ShellWord.of(existing.reference())));
     }
 
     /** Takes the word by which {@code unsubscribe} finds the hidden subscription. */
@@ -52,6 +53,6 @@ final class SubscriptionErrors {
                 ErrorCode.SUBSCRIPTION_CONFLICT,
                 "this would replace the stored subscription to " + stored.reference() + " in " + stored.folder()
                         + ", which an entry in config.toml hides",
-                "to give it up, first run: fileswarm unsubscribe " + ShellWord.of(word));
+                Advice.of("to give it up, first run: ").command("unsubscribe " + ShellWord.of(word)));
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.TagPattern;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -144,7 +145,8 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
 
     /** Describes the subscriptions by their folders alone, for a home whose agent is not following them. */
     public List<SubscriptionStatus> statusesOnDisk() {
-        SubscriberProgress idle = SubscriberProgress.waiting("the agent is not running; start it: fileswarm peer");
+        SubscriberProgress idle = SubscriberProgress.waitingBecause(
+                Advice.of("the agent is not running; start it: ").command("peer"));
         List<SubscriptionStatus> statuses = new ArrayList<>();
         for (Subscription subscription : all()) {
             List<ArtifactName> names = Followers.knownArtifacts(subscription);

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.TagPattern;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
@@ -67,7 +68,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
             SubscriptionClient tracker,
             Artifacts artifacts,
             TreeAccess trees,
-            Consumer<String> notices)
+            Consumer<Advice> notices)
             throws AgentException, IOException {
         this.home = home;
         this.artifacts = artifacts;
@@ -127,7 +128,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         try {
             artifacts.resolve(pattern.of(pattern.name()));
         } catch (AgentException e) {
-            if (e.advice().startsWith("did you mean")) hints.put(pattern, e.advice());
+            if (e.advice().kind() == Advice.Kind.CORRECTION)
+                hints.put(pattern, e.advice().text());
         }
     }
 
@@ -208,7 +210,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         List<Follower> all = followers.all();
         List<SubscriptionStatus> statuses = new ArrayList<>();
         for (Subscription subscription : subscriptions.all()) {
-            SubscriberProgress unassigned = SubscriberProgress.waiting(whyUnassigned(subscription));
+            SubscriberProgress unassigned = SubscriberProgress.waitingBecause(whyUnassigned(subscription));
             List<SubscriptionStatus> own = all.stream()
                     .filter(follower -> follower.subscription().equals(subscription))
                     .map(follower -> statusOf(follower, subscriptions, unassigned))
@@ -219,11 +221,11 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         return statuses;
     }
 
-    private String whyUnassigned(Subscription subscription) {
-        if (known.hasLostState(subscription)) return Reasons.lostState(subscription);
+    private Advice whyUnassigned(Subscription subscription) {
+        if (known.hasLostState(subscription)) return Advice.of(Reasons.lostState(subscription));
         String hint = hints.get(subscription.pattern());
         return Objects.requireNonNullElse(
-                sync.problem(), "nothing has been pushed to this tag" + (hint == null ? "" : "; " + hint));
+                sync.problem(), Advice.of("nothing has been pushed to this tag" + (hint == null ? "" : "; " + hint)));
     }
 
     private SubscriptionStatus statusOf(

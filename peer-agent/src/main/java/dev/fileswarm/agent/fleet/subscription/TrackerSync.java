@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.TagPattern;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
@@ -39,11 +40,11 @@ final class TrackerSync {
     private final Artifacts artifacts;
     private final Followers followers;
     private final Reporter reporter;
-    private final Consumer<String> notices;
+    private final Consumer<Advice> notices;
     private final TrackerLoop loop = new TrackerLoop("read assignments", POLL_INTERVAL, new Semaphore(0), this::sync);
     private final AtomicBoolean mustRegister = new AtomicBoolean(true);
     private volatile List<TagPattern> patterns = List.of();
-    private volatile @Nullable String problem = "the tracker has not answered yet";
+    private volatile @Nullable Advice problem = Advice.of("the tracker has not answered yet");
 
     /** Keeps the answers of the tracker in order. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -60,7 +61,7 @@ final class TrackerSync {
             Artifacts artifacts,
             Followers followers,
             Reporter reporter,
-            Consumer<String> notices) {
+            Consumer<Advice> notices) {
         this.tracker = tracker;
         this.artifacts = artifacts;
         this.followers = followers;
@@ -74,7 +75,7 @@ final class TrackerSync {
 
     /** Why the last round failed; null if it succeeded. */
     @Nullable
-    String problem() {
+    Advice problem() {
         return problem;
     }
 
@@ -155,9 +156,10 @@ final class TrackerSync {
         unassigned.forEach(follower -> follower.status().assign(null));
     }
 
-    private void refuse(Follower follower, Assignment assignment, String reason) {
+    private void refuse(Follower follower, Assignment assignment, Advice reason) {
         if (follower.status().refuse(assignment, reason))
-            notices.accept("refused an update of " + follower.reference() + ": " + reason);
+            notices.accept(Advice.of("refused an update of " + follower.reference() + ": ")
+                    .and(reason));
     }
 
     private Goal goal(Assignment assignment, ArtifactVersion version, Reference tag) throws IOException {

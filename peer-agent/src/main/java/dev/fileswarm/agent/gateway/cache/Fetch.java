@@ -84,7 +84,7 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
     }
 
     Optional<String> reasonForWaiting() {
-        return handle.join().progress().map(AgentEvent.Progress::waitingFor);
+        return handle.join().progress().map(AgentEvent.Progress::obstacle);
     }
 
     void requireNoFailure() throws AgentException {

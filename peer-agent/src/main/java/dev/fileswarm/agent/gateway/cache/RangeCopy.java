@@ -128,9 +128,7 @@ final class RangeCopy {
     }
 
     private static AgentException noSource(Fetch fetch) {
-        String reason = fetch.reasonForWaiting()
-                .orElse("the sources are busy or silent")
-                .replaceFirst("; (waiting|asking again)", "");
+        String reason = fetch.reasonForWaiting().orElse("the sources are busy or silent");
         return new AgentException(
                 ErrorCode.NO_SOURCE,
                 "the data is not available: " + reason,

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.base.text.Advice;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -34,8 +35,11 @@ final class AccessControl {
             throw new Refusal(
                     401,
                     "this gateway needs its token",
-                    "run \"fileswarm gateway --print-token\" on the gateway's machine, and send the token as a bearer token"
-                            + " or as the password of any user name; for Hugging Face clients, set HF_TOKEN to it");
+                    Advice.of("run \"")
+                            .commandForOthers("gateway --print-token")
+                            .and(
+                                    "\" on the gateway's machine, and send the token as a bearer token"
+                                            + " or as the password of any user name; for Hugging Face clients, set HF_TOKEN to it"));
         }
         // DNS rebinding: a page of another site reaches loopback under that site's name.
         if (settings.bind().isLoopbackAddress()

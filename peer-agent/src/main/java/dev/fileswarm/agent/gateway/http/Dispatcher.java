@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
@@ -75,7 +76,10 @@ final class Dispatcher extends Handler.Abstract {
                 && routes.stream().anyMatch(route -> route.takesPostedQuery(exchange.path()));
         if (!exchange.isHead() && !exchange.method().equals("GET") && !isQuery) {
             exchange.setHeader("Allow", "GET, HEAD");
-            throw new Refusal(405, "the gateway is read-only", "to publish, use fileswarm push");
+            throw new Refusal(
+                    405,
+                    "the gateway is read-only",
+                    Advice.of("to publish, use ").command("push"));
         }
         ArtifactsRoute.refuseTarOutsideVersions(exchange);
         if (exchange.path().isEmpty()) {

@@ -232,7 +232,10 @@ public final class Exchange {
                 .forEach(response.getHeaders()::remove);
         if (status != 416) response.getHeaders().remove(HttpHeader.CONTENT_RANGE);
         if (status == 429 || status == 503) setHeader("Retry-After", "5");
-        String text = failure.getMessage() + (failure.advice().isEmpty() ? "" : "\ntry: " + failure.advice());
+        String text = failure.getMessage()
+                + (failure.advice().isEmpty()
+                        ? ""
+                        : "\ntry: " + failure.advice().text());
         setErrorMessage(text.replace("\n", "; "));
         send(status, "text/plain; charset=utf-8", text + "\n");
     }

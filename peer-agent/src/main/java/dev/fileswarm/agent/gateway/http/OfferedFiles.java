@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -115,7 +116,7 @@ public final class OfferedFiles {
             throw new AgentException(
                     ErrorCode.FILE_NOT_FOUND,
                     "nobody offers " + TreePaths.quote(word),
-                    "see what is offered: fileswarm list");
+                    Advice.of("see what is offered: ").command("list"));
         }
         List<ContentId> contents = files.stream().map(File::content).distinct().toList();
         if (contents.size() == 1) return files.getFirst();

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentException.Kind;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -9,6 +10,10 @@ public final class Refusal extends AgentException {
     private final int status;
 
     public Refusal(int status, String message, String advice) {
+        this(status, message, Advice.of(advice));
+    }
+
+    public Refusal(int status, String message, Advice advice) {
         super(Kind.FAILED, "http-" + status, message, advice);
         this.status = status;
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentException;
@@ -49,7 +50,8 @@ final class FileDownload {
         throw new AgentException(
                 ErrorCode.INTEGRITY,
                 name + " does not match the hash that the hub lists for it",
-                "a proxy or mirror may be altering files; run the command again, or try another HF_ENDPOINT");
+                Advice.toRepeat(
+                        "a proxy or mirror may be altering files; run the command again, or try another HF_ENDPOINT"));
     }
 
     private boolean completeAndVerify() throws AgentException, IOException {

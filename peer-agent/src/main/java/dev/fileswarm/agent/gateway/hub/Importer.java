@@ -3,6 +3,7 @@ package dev.fileswarm.agent.gateway.hub;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
@@ -108,8 +109,8 @@ public final class Importer {
                             + " on the hub, but every member and every user of a gateway can read it once it is imported; --readers prevents that");
         }
         if (HubRepository.isValidId(revision.id()) && !revision.id().equalsIgnoreCase(repository.id())) {
-            listener.note("the hub now calls this repository " + revision.id()
-                    + "; gateways will serve this import only as " + repository.id());
+            listener.note(Advice.of("the hub now calls this repository " + revision.id()
+                    + "; gateways will serve this import only as " + repository.id()));
         }
         return revision.commit();
     }
@@ -163,7 +164,8 @@ public final class Importer {
             if (tag.version() == smaller.number())
                 move(tag.name(), larger, Strategy.NONE.keepingBatchOf(strategy.attributes()));
         }
-        listener.note("v" + larger.number() + " has all files of v" + smaller.number()
-                + "; to free that version's space: fileswarm rm " + smaller.reference());
+        listener.note(Advice.of("v" + larger.number() + " has all files of v" + smaller.number()
+                        + "; to free that version's space: ")
+                .command("rm " + smaller.reference()));
     }
 }

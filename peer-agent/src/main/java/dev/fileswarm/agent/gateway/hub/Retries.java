@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
@@ -98,13 +99,16 @@ final class Retries {
                 : FIRST_DELAY.multipliedBy(1L << retries);
         if (delay.compareTo(MAX_DELAY) > 0) {
             throw new AgentException(
-                    ErrorCode.HUB_UNAVAILABLE, message, "run the command again in " + delay.toMinutes() + " minutes");
+                    ErrorCode.HUB_UNAVAILABLE,
+                    message,
+                    Advice.toRepeat("run the command again in " + delay.toMinutes() + " minutes"));
         }
         if (retries == MAX_RETRIES) {
             throw new AgentException(
                     ErrorCode.HUB_UNAVAILABLE,
                     message,
-                    "check the network, HF_ENDPOINT and the proxy variables, then run the command again to resume");
+                    Advice.toRepeat(
+                            "check the network, HF_ENDPOINT and the proxy variables, then run the command again to resume"));
         }
         notes.accept(message + "; retrying in " + delay.toSeconds() + " s");
         sleeper.sleep(delay);

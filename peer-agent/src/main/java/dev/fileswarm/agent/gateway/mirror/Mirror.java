@@ -141,7 +141,9 @@ final class Mirror implements MirrorCalls.Handler, AutoCloseable {
             if (denied.isGated()) return gated(source);
             if (denied.mayBeMissing()) return missing(source);
         }
-        return new MirrorException(Reason.UNAVAILABLE, refusal.getMessage() + "; " + refusal.advice());
+        return new MirrorException(
+                Reason.UNAVAILABLE,
+                refusal.getMessage() + "; " + refusal.advice().text());
     }
 
     private static MirrorException missing(HubSource source) {

@@ -59,12 +59,14 @@ public final class MirrorException extends AgentException {
             case MirrorException known -> known;
             case StoreException disk -> of(DiskProblems.of(disk));
             case AgentException e
-            when e.is(ErrorCode.DISK_FULL) -> new MirrorException(Reason.NO_SPACE, message + "; " + e.advice());
+            when e.is(ErrorCode.DISK_FULL) ->
+                new MirrorException(Reason.NO_SPACE, message + "; " + e.advice().text());
             case AgentException e
             when e.is(ErrorCode.INTEGRITY) ->
                 new MirrorException(Reason.MISMATCH, message + "; a proxy may be altering files");
             case AgentException e
-            when e.kind() == Kind.INTEGRITY -> new MirrorException(Reason.MISMATCH, message + "; " + e.advice());
+            when e.kind() == Kind.INTEGRITY ->
+                new MirrorException(Reason.MISMATCH, message + "; " + e.advice().text());
             case InterruptedException _ -> new MirrorException(Reason.MIRROR_OFFLINE, "the agent is stopping");
             case RuntimeException bug -> {
                 LoggerFactory.getLogger(MirrorException.class).error("Mirroring failed", bug);

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -96,9 +97,9 @@ public final class KnownPeers {
     }
 
     /** What to try when a name has another key than the pinned one. */
-    public static String howToAccept(PeerName name) {
-        return "ask " + name + " for the fingerprint over another channel, then accept it: fileswarm fingerprint "
-                + name + " --accept FINGERPRINT";
+    public static Advice howToAccept(PeerName name) {
+        return Advice.of("ask " + name + " for the fingerprint over another channel, then accept it: ")
+                .command("fingerprint " + name + " --accept FINGERPRINT");
     }
 
     private List<String> lines() throws IOException {

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
@@ -297,7 +298,7 @@ public final class Artifacts {
                         AgentException.Kind.NOT_FOUND,
                         ProblemCode.UNKNOWN_PEER,
                         owner + " has no key, and so cannot sign versions",
-                        "check the name: fileswarm who");
+                        Advice.of("check the name: ").command("who"));
             }
             keys.requirePinned(owner, key);
             return key;

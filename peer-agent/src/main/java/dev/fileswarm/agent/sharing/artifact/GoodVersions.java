@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.ProblemCode;
@@ -77,10 +78,11 @@ final class GoodVersions {
 
     private static AgentException noTarget(SignedTag current, TagHistory history, boolean further) {
         Reference tag = referenceOf(current);
-        String goFurther = further || history.furtherTargets().isEmpty()
-                ? ""
-                : "go back to v" + history.furtherTargets().getFirst().number() + ": fileswarm rollback "
-                        + ShellWord.of(tag) + " --further; or ";
+        Advice goFurther = further || history.furtherTargets().isEmpty()
+                ? Advice.NONE
+                : Advice.of("go back to v" + history.furtherTargets().getFirst().number() + ": ")
+                        .command("rollback " + ShellWord.of(tag) + " --further")
+                        .and("; or ");
         String state = history.endsWithRollback() && !further
                 ? " is already back at v" + current.version().number()
                 : " is v" + current.version().number() + " and has no earlier good version to go back to";
@@ -88,8 +90,9 @@ final class GoodVersions {
                 AgentException.Kind.FAILED,
                 "no-previous-version",
                 tag + state,
-                goFurther + "name a version: fileswarm rollout start "
-                        + ShellWord.of(tag.withSelector(Reference.Tag.LATEST)) + ":VERSION"
-                        + (tag.selector().equals(Reference.Tag.LATEST) ? "" : " --tag " + current.name()));
+                goFurther
+                        .and("name a version: ")
+                        .command("rollout start " + ShellWord.of(tag.withSelector(Reference.Tag.LATEST)) + ":VERSION"
+                                + (tag.selector().equals(Reference.Tag.LATEST) ? "" : " --tag " + current.name())));
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.artifact;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactFinder;
@@ -243,8 +244,10 @@ final class Resolver {
         return new AgentException(
                 ErrorCode.ROLLOUT_HALTED,
                 "the rollout of v" + halted.number() + " to " + asked + " is halted, and there is no previous version",
-                "see why: fileswarm rollout status " + ShellWord.of(asked) + "; or name the version: "
-                        + ShellWord.of(ArtifactVersion.of(halted).reference()));
+                Advice.of("see why: ")
+                        .command("rollout status " + ShellWord.of(asked))
+                        .and("; or name the version: "
+                                + ShellWord.of(ArtifactVersion.of(halted).reference())));
     }
 
     private static AgentException replayed(Reference reference, SignedTag tag, VersionHistory.Entry known) {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -25,8 +26,9 @@ final class StrategyCheck {
                     AgentException.Kind.NOT_FOUND,
                     "no-canaries",
                     "no machine in @" + group + " subscribes to " + artifact.reference(tag),
-                    "check the group's name and, for a private artifact, its readers; or have the operator add a subscriber: fileswarm admin group add "
-                            + group + " NAME");
+                    Advice.of(
+                                    "check the group's name and, for a private artifact, its readers; or have the operator add a subscriber: ")
+                            .command("admin group add " + group + " NAME"));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactWriter;
@@ -62,7 +63,7 @@ final class WriteRights {
             if (key == null) return new WriteAccess(self, ownKey.key(), name, self, ownKey);
             throw notAllowed(
                     "a job with " + WriterKey.VARIABLE + " cannot own artifacts",
-                    "name the owner: " + ShellWord.of("OWNER/" + name));
+                    Advice.of("name the owner: " + ShellWord.of("OWNER/" + name)));
         }
         WriterLists.Verified list = lists.current(owner, name);
         if (entry(list.named(self.value()), ownKey)
@@ -70,19 +71,22 @@ final class WriteRights {
                 .isPresent()) return new WriteAccess(owner, owners.pinned(owner).orElseThrow(), name, self, ownKey);
 
         String artifact = owner + "/" + name;
-        String askToAdd = "ask " + owner + " to run: fileswarm writers " + ShellWord.of(name) + " add ";
+        Advice askToAdd =
+                Advice.of("ask " + owner + " to run: ").commandForOthers("writers " + ShellWord.of(name) + " add ");
         if (key == null)
             throw notAllowed(
                     "only " + owner + " and its writers can change " + artifact + ", and you are " + self,
-                    "in a CI job, set " + WriterKey.VARIABLE + "; otherwise " + askToAdd + self);
+                    Advice.of("in a CI job, set " + WriterKey.VARIABLE + "; otherwise ")
+                            .and(askToAdd)
+                            .and(self.value()));
         ArtifactWriter writer = entry(list.writers(), key)
                 .orElseThrow(() -> notAllowed(
                         WriterKey.VARIABLE + " is not a key of " + artifact,
-                        "check the name, or " + askToAdd + "NAME --new-key"));
+                        Advice.of("check the name, or ").and(askToAdd).and("NAME --new-key")));
         if (writer.removed())
             throw notAllowed(
                     "the key in " + WriterKey.VARIABLE + " was replaced or removed from the writers of " + artifact,
-                    askToAdd + writer.name() + " --new-key");
+                    askToAdd.and(writer.name() + " --new-key"));
         return new WriteAccess(owner, owners.pinned(owner).orElseThrow(), name, new PeerName(writer.name()), key);
     }
 
@@ -92,7 +96,7 @@ final class WriteRights {
                 .findFirst();
     }
 
-    private static AgentException notAllowed(String message, String advice) {
+    private static AgentException notAllowed(String message, Advice advice) {
         return new AgentException(AgentException.Kind.NOT_ALLOWED, "not-allowed", message, advice);
     }
 }

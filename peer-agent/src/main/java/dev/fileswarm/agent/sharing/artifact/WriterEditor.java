@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.artifact;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.AgentException;
@@ -64,7 +65,7 @@ final class WriterEditor {
                     AgentException.Kind.NOT_FOUND,
                     "writer-not-found",
                     peer + " is not a writer of " + self + "/" + name,
-                    "list the writers: fileswarm writers " + ShellWord.of(name));
+                    Advice.of("list the writers: ").command("writers " + ShellWord.of(name)));
         }
         List<ArtifactWriter> writers = without(peer, current, name);
         store(name, current, writers);

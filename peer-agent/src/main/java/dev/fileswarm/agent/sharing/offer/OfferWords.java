@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.offer;
 
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.AgentException;
@@ -40,7 +41,7 @@ final class OfferWords {
                         AgentException.Kind.NOT_FOUND,
                         "offer-not-found",
                         "\"" + word + "\" is not shared from this machine",
-                        "see what is shared: fileswarm shares");
+                        Advice.of("see what is shared: ").command("shares"));
             }
             found.addAll(meant);
         }

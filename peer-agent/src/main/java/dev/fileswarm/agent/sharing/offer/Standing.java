@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.offer;
 
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.people.BanList;
@@ -121,8 +122,9 @@ public final class Standing implements PresenceListener {
     public void sharedIdentity() {
         if (isDuplicateReported) return;
         isDuplicateReported = true;
-        people.say(
-                "another agent is running with this peer's key, probably from a copy of this home; run \"fileswarm doctor\"");
+        people.say(Advice.of("another agent is running with this peer's key, probably from a copy of this home; run \"")
+                .command("doctor")
+                .and("\""));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transfer.Carried;
 import dev.fileswarm.agent.peer.transfer.PoolListener;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
@@ -21,17 +22,17 @@ import java.util.function.Function;
  * who follow them. Thread-safe; called on links' threads too.
  */
 public final class AgentLog implements PoolListener {
-    private final Consumer<String> lines;
+    private final Consumer<Advice> lines;
     private final boolean isOnTerminal;
     private volatile Function<ContentId, String> names = ContentId::shortForm;
     private volatile Notices notices;
 
     /** @param lines takes each line; called on several threads */
-    public AgentLog(Consumer<String> lines) {
+    public AgentLog(Consumer<Advice> lines) {
         this(lines, false);
     }
 
-    public AgentLog(Consumer<String> lines, boolean isOnTerminal) {
+    public AgentLog(Consumer<Advice> lines, boolean isOnTerminal) {
         this.lines = lines;
         this.isOnTerminal = isOnTerminal;
     }
@@ -54,6 +55,10 @@ public final class AgentLog implements PoolListener {
         tell(new Notice.Note(line));
     }
 
+    public void say(Advice line) {
+        tell(new Notice.Note(line.text(), line.commands()));
+    }
+
     public void tell(Notice notice) {
         lines.accept(NoticeLines.withoutTalk(notice, isOnTerminal));
         Notices kept = notices;
@@ -74,7 +79,7 @@ public final class AgentLog implements PoolListener {
             tellAll(kept, List.of(said), Map.of(), List.of());
             return true;
         } catch (UncheckedIOException | IllegalStateException e) {
-            lines.accept("a private text could not be kept: " + e.getMessage());
+            lines.accept(Advice.of("a private text could not be kept: " + e.getMessage()));
             return false;
         }
     }

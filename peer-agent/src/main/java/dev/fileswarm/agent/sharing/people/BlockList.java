@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.AgentException;
@@ -112,7 +113,7 @@ public final class BlockList {
                         AgentException.Kind.FAILED,
                         ProblemCode.ALREADY_BLOCKED,
                         name + " is already blocked",
-                        "to remove the block: fileswarm unblock " + name);
+                        Advice.of("to remove the block: ").command("unblock " + name));
             }
             Entry former = entries.get(name);
             keep(new Entry(name.value(), clock.now(), State.NEW));
@@ -236,6 +237,6 @@ public final class BlockList {
                 AgentException.Kind.NOT_FOUND,
                 ProblemCode.NOT_BLOCKED,
                 name + " is not blocked",
-                "list blocked peers: fileswarm blocks");
+                Advice.of("list blocked peers: ").command("blocks"));
     }
 }

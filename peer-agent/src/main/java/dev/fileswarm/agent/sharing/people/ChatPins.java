@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
 import dev.fileswarm.agent.service.AgentException;
@@ -43,7 +44,7 @@ public final class ChatPins {
         try {
             pinned = knownPeers.pin(trackerId, name, link.key());
         } catch (IOException e) {
-            throw untrusted(name, String.valueOf(e.getMessage()), "fileswarm doctor");
+            throw untrusted(name, String.valueOf(e.getMessage()), Advice.ofCommand("doctor"));
         }
         if (pinned.equals(link.key())) return;
         if (!link.key().equals(refused.put(name, link.key())))
@@ -53,7 +54,7 @@ public final class ChatPins {
                 name, "its key differs from the one that this machine has pinned", KnownPeers.howToAccept(name));
     }
 
-    private static AgentException untrusted(PeerName name, String why, String advice) {
+    private static AgentException untrusted(PeerName name, String why, Advice advice) {
         return new AgentException(
                 AgentException.Kind.INTEGRITY, "peer-untrusted", "cannot verify " + name + ": " + why, advice);
     }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.content.store.Catalogue;
@@ -190,7 +191,7 @@ public final class People implements PeopleService, AutoCloseable {
                     AgentException.Kind.USAGE,
                     ProblemCode.YOURSELF,
                     "you cannot message yourself",
-                    "list the other peers: fileswarm who");
+                    Advice.of("list the other peers: ").command("who"));
         }
         requireText(text);
         String id = UUID.randomUUID().toString();
@@ -270,7 +271,7 @@ public final class People implements PeopleService, AutoCloseable {
                     AgentException.Kind.USAGE,
                     ProblemCode.NAME_INVALID,
                     "invalid name \"" + text + "\": " + e.getMessage(),
-                    "list the peers: fileswarm who");
+                    Advice.of("list the peers: ").command("who"));
         }
     }
 

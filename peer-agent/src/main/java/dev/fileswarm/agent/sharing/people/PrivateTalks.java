@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.chat.ChatException;
 import dev.fileswarm.agent.peer.chat.ChatListener;
@@ -66,14 +67,14 @@ final class PrivateTalks implements PoolListener, ChatListener {
                     AgentException.Kind.USAGE,
                     ProblemCode.YOURSELF,
                     "you cannot message yourself",
-                    "list the other peers: fileswarm who");
+                    Advice.of("list the other peers: ").command("who"));
         }
         if (blocks.isBlocked(peer)) {
             throw new AgentException(
                     AgentException.Kind.NOT_ALLOWED,
                     ProblemCode.BLOCKED,
                     "you have blocked " + peer,
-                    "fileswarm unblock " + peer);
+                    Advice.ofCommand("unblock " + peer));
         }
         if (links.isOpen(peer)) throw problem(peer, ChatException.Reason.ALREADY_OPEN, "it is already open");
         RemotePeer linked = link(peer);
@@ -103,9 +104,9 @@ final class PrivateTalks implements PoolListener, ChatListener {
             asking.remove(peer.name());
             // Two agents that refuse each other must not exchange refusals for ever.
             if (said.kind() == PrivateText.Kind.CLOSE) return;
-            String why = "your key is not accepted; ask " + self + " to run: fileswarm fingerprint " + peer.name()
-                    + " --accept FINGERPRINT";
-            pool.sayPrivately(peer.name(), peer.key(), PrivateText.close(why));
+            Advice why = Advice.of("your key is not accepted; ask " + self + " to run: ")
+                    .commandForOthers("fingerprint " + peer.name() + " --accept FINGERPRINT");
+            pool.sayPrivately(peer.name(), peer.key(), PrivateText.close(why.text()));
         }
     }
 
@@ -165,7 +166,7 @@ final class PrivateTalks implements PoolListener, ChatListener {
                     AgentException.Kind.NO_PEERS,
                     "peer-unreachable",
                     peer + " has no reachable agent",
-                    "send it through the tracker: fileswarm message " + peer + " TEXT");
+                    Advice.of("send it through the tracker: ").command("message " + peer + " TEXT"));
         }
         try {
             return pool.connect(peer, found.get().key(), addresses);
@@ -197,13 +198,13 @@ final class PrivateTalks implements PoolListener, ChatListener {
                         AgentException.Kind.INTEGRITY,
                         "peer-untrusted",
                         "cannot verify " + peer + ": " + e.getMessage(),
-                        "compare keys: fileswarm fingerprint " + peer);
+                        Advice.of("compare keys: ").command("fingerprint " + peer));
             default ->
                 new AgentException(
                         AgentException.Kind.NO_PEERS,
                         "peer-unreachable",
                         "cannot reach " + peer + ": " + e.getMessage(),
-                        "send it through the tracker: fileswarm message " + peer + " TEXT");
+                        Advice.of("send it through the tracker: ").command("message " + peer + " TEXT"));
         };
     }
 
@@ -223,13 +224,16 @@ final class PrivateTalks implements PoolListener, ChatListener {
         return switch (reason) {
             case NONE_OPEN ->
                 new AgentException(
-                        AgentException.Kind.NOT_FOUND, "no-private-link", message, "fileswarm private start " + peer);
+                        AgentException.Kind.NOT_FOUND,
+                        "no-private-link",
+                        message,
+                        Advice.ofCommand("private start " + peer));
             case ALREADY_OPEN ->
                 new AgentException(
                         AgentException.Kind.FAILED,
                         "already-open",
                         "the private link to " + peer + " is already open",
-                        "fileswarm private say " + peer + " TEXT");
+                        Advice.ofCommand("private say " + peer + " TEXT"));
             case REFUSED -> new AgentException(AgentException.Kind.NOT_ALLOWED, "private-link-refused", message, "");
             case UNCONFIRMED ->
                 new AgentException(
@@ -239,7 +243,10 @@ final class PrivateTalks implements PoolListener, ChatListener {
                         "wait before resending, because the message may still arrive");
             case BROKE ->
                 new AgentException(
-                        AgentException.Kind.FAILED, "private-link-broke", message, "fileswarm private start " + peer);
+                        AgentException.Kind.FAILED,
+                        "private-link-broke",
+                        message,
+                        Advice.ofCommand("private start " + peer));
         };
     }
 }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Typos;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.SafeFileName;
@@ -80,7 +81,7 @@ public final class TrackerLookups implements LookupService {
     }
 
     private static AgentException failed(String why) {
-        return new AgentException(AgentException.Kind.FAILED, TRACKER_FAILED, why, "fileswarm doctor");
+        return new AgentException(AgentException.Kind.FAILED, TRACKER_FAILED, why, Advice.ofCommand("doctor"));
     }
 
     @Override
@@ -178,8 +179,8 @@ public final class TrackerLookups implements LookupService {
                 ErrorCode.FILE_NOT_FOUND,
                 (owner == null ? "nobody offers" : owner + " does not offer") + " \"" + text + "\"",
                 Typos.nearest(text, names)
-                        .map(name -> "did you mean \"" + name + "\"?")
-                        .orElse(SEARCH_ADVICE));
+                        .map(name -> Advice.didYouMean("\"" + name + "\""))
+                        .orElse(Advice.ofCommand("search WORD")));
     }
 
     private static AgentException ambiguous(String text, List<OfferedFile> files) {
@@ -237,8 +238,9 @@ public final class TrackerLookups implements LookupService {
 
     @Override
     public Optional<String> suggestArtifact(String reference) throws AgentException, IOException {
-        return tracker.read(
-                client -> new ArtifactFinder(client.artifacts()).suggestArtifact(Reference.parse(reference)));
+        return tracker.read(client -> new ArtifactFinder(client.artifacts())
+                .suggestArtifact(Reference.parse(reference))
+                .map(Advice::text));
     }
 
     private static @Nullable PeerName peer(@Nullable String name) {

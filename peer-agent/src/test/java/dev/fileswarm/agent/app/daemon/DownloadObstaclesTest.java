@@ -116,7 +116,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
                     .havingCause()
                     .isInstanceOfSatisfying(AgentException.class, full -> {
                         assertThat(full.code()).isEqualTo("disk-full");
-                        assertThat(full.advice()).isEqualTo("free some space");
+                        assertThat(full.advice().text()).isEqualTo("free some space");
                     });
         }
     }
@@ -144,7 +144,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
             assertThatThrownBy(call).isInstanceOfSatisfying(AgentException.class, refused -> {
                 assertThat(refused.code()).isEqualTo("file-exists");
                 assertThat(refused).hasMessageEndingWith("film.mkv is a folder");
-                assertThat(refused.advice()).contains("-o NAME").doesNotContain("--force");
+                assertThat(refused.advice().text()).contains("-o NAME").doesNotContain("--force");
             });
         }
 

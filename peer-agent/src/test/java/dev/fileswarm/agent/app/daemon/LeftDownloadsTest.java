@@ -192,7 +192,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
         try {
             return agent.people().unread().stream()
                     .map(NoticeEntry::notice)
-                    .anyMatch(notice -> notice instanceof Notice.Note(String text)
+                    .anyMatch(notice -> notice instanceof Notice.Note(String text, var _)
                             && text.startsWith("the download of film.mkv failed: "));
         } catch (AgentException | IOException e) {
             throw new AssertionError(e);

@@ -60,7 +60,7 @@ class OfferedFilesTest extends ProviderAndAgent {
         provider = open("provider");
         assertThat(unshared(provider)).singleElement().satisfies(notice -> {
             assertThat(notice.path()).isEqualTo(file.toRealPath().toString());
-            assertThat(NoticeLines.of(notice))
+            assertThat(NoticeLines.of(notice).text())
                     .startsWith("film.mkv is no longer shared: it has changed (offer it again");
         });
         assertThat(unread(provider, Notice.ServeRefused.class))

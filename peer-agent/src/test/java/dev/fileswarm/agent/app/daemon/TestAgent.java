@@ -53,7 +53,7 @@ final class TestAgent implements AutoCloseable {
                 Compression.AUTO,
                 List.of(),
                 "test");
-        this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(lines::add));
+        this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(line -> lines.add(line.text())));
         agent.awaitOnline(LONGEST);
     }
 

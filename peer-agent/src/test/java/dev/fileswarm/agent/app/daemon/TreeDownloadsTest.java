@@ -376,7 +376,8 @@ class TreeDownloadsTest {
     @Test
     void a_link_that_leaves_the_tree_needs_the_consent_of_both_sides() throws Exception {
         Path source = new TestTree().link("python", "/usr/bin/python3").writeFolder(folder.resolve("source"));
-        assertThat(failureOf(() -> agents.push(source, "venv")).advice()).contains("--follow-links", "--outside-links");
+        assertThat(failureOf(() -> agents.push(source, "venv")).advice().text())
+                .contains("--follow-links", "--outside-links");
         ArtifactVersion version = agents.push(new PushRequest(
                         source.toString(), "venv", "", List.of(), LinkPolicy.KEEP_OUTSIDE, false, false))
                 .version();

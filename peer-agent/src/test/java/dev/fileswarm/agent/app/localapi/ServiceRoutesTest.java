@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -158,15 +159,16 @@ class ServiceRoutesTest {
 
     @Test
     void a_failure_keeps_its_kind_code_and_advice() {
+        Advice advice = Advice.toRepeat("wait for 'fileswarm list', or: ").commandAs("bob", "stop");
         answers.put("AgentService.shares", _ -> {
-            throw new AgentException(AgentException.Kind.NO_PEERS, "no-source", "nobody is there", "wait");
+            throw new AgentException(AgentException.Kind.NO_PEERS, "no-source", "nobody is there", advice);
         });
 
         assertThatThrownBy(client::shares).isInstanceOfSatisfying(AgentException.class, e -> {
             assertThat(e.kind()).isEqualTo(AgentException.Kind.NO_PEERS);
             assertThat(e.code()).isEqualTo("no-source");
             assertThat(e).hasMessage("nobody is there");
-            assertThat(e.advice()).isEqualTo("wait");
+            assertThat(e.advice()).isEqualTo(advice);
         });
     }
 

@@ -41,7 +41,7 @@ class BackgroundAgentTest {
         assertThat(BackgroundAgent.notStarted(before, log).why()).isEqualTo("it exited without an error message");
         Files.writeString(log, "no port is free\nso it ends\n\n", StandardOpenOption.APPEND);
         assertThat(BackgroundAgent.notStarted(before, log).why()).isEqualTo("so it ends");
-        assertThat(BackgroundAgent.notStarted(before, log).whatToTry()).isEqualTo("see " + log);
+        assertThat(BackgroundAgent.notStarted(before, log).whatToTry().text()).isEqualTo("see " + log);
     }
 
     @Test
@@ -58,7 +58,7 @@ class BackgroundAgentTest {
         CommandFailure failure = BackgroundAgent.notStarted(0, log);
 
         assertThat(failure.why()).isEqualTo("no port is free: others have them all");
-        assertThat(failure.whatToTry()).isEqualTo("fileswarm peer --port-range 1-9");
+        assertThat(failure.whatToTry().text()).isEqualTo("fileswarm peer --port-range 1-9");
     }
 
     @Test

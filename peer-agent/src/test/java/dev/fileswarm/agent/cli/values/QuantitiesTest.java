@@ -77,7 +77,7 @@ class QuantitiesTest {
                 .isThrownBy(() -> Rates.parse(text, "--up"))
                 .satisfies(failure -> {
                     assertThat(failure.why()).contains(separator, "thousands or decimals");
-                    assertThat(failure.whatToTry()).isEqualTo(advice);
+                    assertThat(failure.whatToTry().text()).isEqualTo(advice);
                 });
     }
 

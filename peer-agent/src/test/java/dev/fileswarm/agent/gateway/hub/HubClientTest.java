@@ -168,7 +168,7 @@ class HubClientTest {
         environment.put(variable, folder.resolve(value).toString());
         hub.script("/revision/", status(403));
 
-        assertThat(assertFails("hub-denied", this::resolve).advice()).contains(file.toString());
+        assertThat(assertFails("hub-denied", this::resolve).advice().text()).contains(file.toString());
         environment.put("HF_TOKEN", "given");
         resolve();
         environment.putAll(Map.of("HF_TOKEN", "", "HF_HUB_DISABLE_IMPLICIT_TOKEN", "1"));
@@ -239,7 +239,8 @@ class HubClientTest {
         hub.script("/revision/", status(429, "Retry-After: 7200"));
         for (int i = 0; i < 6; i++) hub.script("/revision/", status(500));
 
-        assertThat(assertFails("hub-unavailable", this::resolve).advice()).contains("120 minutes");
+        assertThat(assertFails("hub-unavailable", this::resolve).advice().text())
+                .contains("120 minutes");
         assertFails("hub-unavailable", this::resolve);
         assertThat(delaySeconds).containsExactly(1L, 2L, 4L, 8L, 16L);
     }
@@ -333,7 +334,7 @@ class HubClientTest {
         entry.put("lfs", Map.of("oid", "*".repeat(64), "size", 10));
         hub.script("/tree/", json(List.of(entry)));
 
-        assertThat(assertFails("hub-denied", this::list).advice()).contains("HF_TOKEN");
+        assertThat(assertFails("hub-denied", this::list).advice().text()).contains("HF_TOKEN");
     }
 
     @Test

@@ -233,7 +233,8 @@ class ArtifactsTest {
         publish(ben, 2);
 
         assertThat(assertFails(Kind.USAGE, "ambiguous-reference", () -> resolve("model:v1"))
-                        .advice())
+                        .advice()
+                        .text())
                 .isEqualTo("name the owner: anna/model:v1, ben/model:v1");
     }
 

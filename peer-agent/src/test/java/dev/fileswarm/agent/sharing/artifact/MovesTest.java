@@ -244,7 +244,8 @@ class MovesTest {
         anna.remove(Reference.parse("model:v1"), false);
 
         assertThat(assertFails(Kind.FAILED, "rollout-halted", () -> anna.resolve(MODEL))
-                        .advice())
+                        .advice()
+                        .text())
                 .endsWith("anna/model:v2");
     }
 

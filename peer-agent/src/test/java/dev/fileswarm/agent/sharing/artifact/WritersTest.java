@@ -79,7 +79,8 @@ class WritersTest {
         push(ci, 1);
 
         assertThat(assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> push(ben, 2))
-                        .advice())
+                        .advice()
+                        .text())
                 .endsWith("fileswarm writers model add ben");
         assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ci.remove(MODEL, true));
         assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ci.untag(MODEL, Reference.Tag.LATEST));

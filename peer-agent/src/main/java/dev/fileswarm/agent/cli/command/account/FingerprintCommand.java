@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -49,7 +50,7 @@ public final class FingerprintCommand extends Command {
     protected ExitStatus run() throws IOException {
         if (name == null && accepted != null)
             throw CommandFailure.usage(
-                    "--accept needs a name before it", "fileswarm fingerprint NAME --accept FINGERPRINT");
+                    "--accept needs a name before it", Advice.ofCommand("fingerprint NAME --accept FINGERPRINT"));
         if (name == null) return showOwn();
         PeerInfo peer = member().read(tracker -> tracker.peer(Names.parse(name)));
         if (peer.key() == null) {
@@ -80,7 +81,8 @@ public final class FingerprintCommand extends Command {
 
     private ExitStatus showOwn() throws IOException {
         if (!Files.exists(home().keyFile())) {
-            throw CommandFailure.notFound("no-key", "you have no key yet", "create one: fileswarm register NAME");
+            throw CommandFailure.notFound(
+                    "no-key", "you have no key yet", Advice.of("create one: ").command("register NAME"));
         }
         PeerKey own = PeerIdentity.loadOrCreate(home().keyFile()).key();
         show(member().name().map(PeerName::value).orElse("(no name yet)"), own, true);

@@ -2,13 +2,14 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.KnownCluster;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.SignedOut;
 import dev.fileswarm.agent.cli.access.StatusReporter;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Labels;
@@ -157,7 +158,7 @@ public final class JoinCommand extends Command {
         // A member forgets the invitation unused, and a machine that was removed joins again.
         if (hasName && Enrollment.isPending(config()) && !SignedOut.is(invocation()))
             Enrollment.register(invocation(), member().requireName());
-        if (!hasName) output().note("next, register a name: " + BackgroundAgent.register(invocation()));
+        if (!hasName) output().note(Advice.of("next, register a name: ").and(BackgroundAgent.register(invocation())));
         return Map.of();
     }
 
@@ -197,11 +198,12 @@ public final class JoinCommand extends Command {
     }
 
     /** People leave out how an address begins. */
-    private String howToWriteIt() {
+    private Advice howToWriteIt() {
         String withScheme = "http://" + link.strip();
         if (!link.contains("://") && !link.contains("#") && isAddress(withScheme))
-            return "fileswarm join " + Advice.quoted(withScheme);
-        return "copy the whole link, starting at https://, and quote it: fileswarm join 'LINK'";
+            return Advice.ofCommand("join " + ShellWord.of(withScheme));
+        return Advice.of("copy the whole link, starting at https://, and quote it: ")
+                .command("join 'LINK'");
     }
 
     private static boolean isAddress(String text) {
@@ -228,7 +230,7 @@ public final class JoinCommand extends Command {
                 "join-secret-required",
                 "the tracker at " + parsed.address().url() + " requires a join secret, but the link has none",
                 "the link was truncated, perhaps at \"#\"",
-                "copy the whole link and quote it: fileswarm join 'LINK'");
+                Advice.of("copy the whole link and quote it: ").command("join 'LINK'"));
     }
 
     private void remember(JoinLink parsed, TrackerInfo info, boolean isSameCluster) throws IOException {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.KnownCluster;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
@@ -53,8 +54,10 @@ final class Registration {
                 "another-identity",
                 "this home is already registered as " + own.get(),
                 command.home().folder() + " can hold only one identity",
-                "add an identity: fileswarm --as " + wanted + " register " + wanted
-                        + "; or release the old name first: fileswarm deregister");
+                Advice.of("add an identity: ")
+                        .commandAs(wanted.value(), "register " + wanted)
+                        .and("; or release the old name first: ")
+                        .command("deregister"));
     }
 
     /** A tracker that was named on the way is the one that the name is at. */

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.account;
 import dev.fileswarm.agent.app.daemon.OwnSigner;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -93,12 +94,12 @@ final class SavedKey {
                     "another-identity",
                     "this home is already registered as " + own,
                     "a home holds only one key",
-                    "restore the key beside it: fileswarm --as " + name + " join 'LINK' --name " + name
-                            + " --key FILE");
+                    Advice.of("restore the key beside it: ")
+                            .commandAs(name.value(), "join 'LINK' --name " + name + " --key FILE"));
         }
         if (BackgroundAgent.running(invocation.home()).isPresent())
             throw CommandFailure.failed(
-                    "home-in-use", "this home's agent is running with another key", null, "fileswarm stop");
+                    "home-in-use", "this home's agent is running with another key", null, Advice.ofCommand("stop"));
     }
 
     /** Signs in, because registering would take a mistyped name and so appear to succeed. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.admin;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +55,7 @@ enum Action {
     }
 
     CommandFailure usage(String problem) {
-        return CommandFailure.usage(problem, ("fileswarm admin " + this + " " + synopsis).strip());
+        return CommandFailure.usage(problem, Advice.ofCommand(("admin " + this + " " + synopsis).strip()));
     }
 
     private boolean takes(String option) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
@@ -31,7 +32,8 @@ final class InvitationActions {
     static String parseId(String text) {
         if (text.matches("[0-9a-f]{12}")) return text;
         throw CommandFailure.usage(
-                "an invitation's id has 12 hexadecimal digits", "look it up: fileswarm admin invitations");
+                "an invitation's id has 12 hexadecimal digits",
+                Advice.of("look it up: ").command("admin invitations"));
     }
 
     void create(Invitation.Terms terms) throws IOException {
@@ -71,7 +73,7 @@ final class InvitationActions {
         String id = idOrStanding.equals("standing") ? idOrStanding : parseId(idOrStanding);
         Invitation revoked = operator.client().revoke(id);
         output.done("revoked invitation " + revoked.id());
-        output.note("its machines remain members: fileswarm admin members --invitation " + revoked.id());
+        output.note(Advice.of("its machines remain members: ").command("admin members --invitation " + revoked.id()));
         if (operator.tracker().info().open())
             output.warn("this tracker is open, so machines can join without an invitation");
         output.result(Map.of("invitation", RecordFields.of(revoked)));

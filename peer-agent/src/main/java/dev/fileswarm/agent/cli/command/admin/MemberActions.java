@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.tracker.Invitation;
@@ -47,7 +48,7 @@ final class MemberActions {
             throw CommandFailure.notFound(
                     ProblemCode.UNKNOWN_PEER,
                     "no member is named " + name,
-                    "check the name, or ban it anyway: fileswarm admin ban " + name + " --force");
+                    Advice.of("check the name, or ban it anyway: ").command("admin ban " + name + " --force"));
         }
         Invitation invitation = details.isEmpty() ? null : invitationOf(details.get(), revoke);
         operator.client().setBanned(name, true);
@@ -73,8 +74,9 @@ final class MemberActions {
                     "owns-artifacts",
                     name + " owns " + abbreviated(details.owns()),
                     "removing a member deletes its artifacts",
-                    "lock it out and keep them: fileswarm admin ban " + name
-                            + "; restore it from its saved key (join with --key FILE); or add --force");
+                    Advice.of("lock it out and keep them: ")
+                            .command("admin ban " + name)
+                            .and("; restore it from its saved key (join with --key FILE); or add --force"));
         }
         Invitation invitation = invitationOf(details, revoke);
         operator.tracker().deregister(name);
@@ -89,7 +91,8 @@ final class MemberActions {
         Invitation revoked = operator.client().revoke(invitation.id());
         output.done("revoked invitation " + revoked.id());
         if (revoked.standing())
-            output.note("that was the tracker's own join link; for a new one, run: fileswarm admin invite --standing");
+            output.note(Advice.of("that was the tracker's own join link; for a new one, run: ")
+                    .command("admin invite --standing"));
         return revoked;
     }
 
@@ -104,9 +107,9 @@ final class MemberActions {
                     .toList();
             if (invitation.isUsable()) {
                 canRejoin = true;
-                output.warn(
-                        "its invitation is still usable, so a machine that has the link can join again; --revoke prevents that, as does: fileswarm admin revoke "
-                                + invitation.id());
+                output.warn(Advice.of(
+                                "its invitation is still usable, so a machine that has the link can join again; --revoke prevents that, as does: ")
+                        .command("admin revoke " + invitation.id()));
             }
             if (!others.isEmpty())
                 output.note("also joined by invitation " + invitation.id() + ": " + abbreviated(others));

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.home.Tilde;
@@ -72,7 +73,9 @@ final class Operator implements AutoCloseable {
     Machine.Details require(PeerName name) throws IOException {
         return find(name)
                 .orElseThrow(() -> CommandFailure.notFound(
-                        ProblemCode.UNKNOWN_PEER, "no member is named " + name, "fileswarm admin members --all"));
+                        ProblemCode.UNKNOWN_PEER,
+                        "no member is named " + name,
+                        Advice.ofCommand("admin members --all")));
     }
 
     TrackerClient tracker() throws IOException {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.agent;
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.localapi.LocalApi;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
@@ -102,7 +103,8 @@ public abstract class AgentCommand extends Command {
         limits.requireNoAgent(home());
         if (portRange == null) return;
         throw CommandFailure.usage(
-                "the agent is already running, and keeps its ports", "omit --port-range, or first run: fileswarm stop");
+                "the agent is already running, and keeps its ports",
+                Advice.of("omit --port-range, or first run: ").command("stop"));
     }
 
     protected final void reportGateway(GatewaySettings settings, GatewayService.Address address) {
@@ -163,14 +165,18 @@ public abstract class AgentCommand extends Command {
 
     /** A line about what happens. */
     final void say(String line) {
-        if (output().isJson()) output().event("log", Map.of("text", line));
+        say(Advice.of(line));
+    }
+
+    private void say(Advice line) {
+        if (output().isJson()) output().event("log", Map.of("text", line.text()));
         else output().done(line);
     }
 
     private PeerName chooseName(String wanted) throws IOException {
         String known = config().name().orElse(null);
         if (wanted == null && known == null) {
-            throw CommandFailure.usage("a name is required the first time", "fileswarm peer NAME");
+            throw CommandFailure.usage("a name is required the first time", Advice.ofCommand("peer NAME"));
         }
         PeerName peer = Enrollment.nameForAgent(invocation(), Names.parse(wanted == null ? known : wanted));
         if (known != null && !peer.equals(Names.parse(known))) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.demo.Demo;
 import dev.fileswarm.agent.cli.demo.DemoFailure;
@@ -40,7 +41,7 @@ public final class DemoCommand extends Command {
             Runtime.getRuntime().removeShutdownHook(cleanUp);
             return identical ? ExitStatus.OK : ExitStatus.INTEGRITY;
         } catch (DemoFailure failure) {
-            throw CommandFailure.failed("demo-failed", "the demo failed", failure.getMessage(), null);
+            throw CommandFailure.failed("demo-failed", "the demo failed", failure.getMessage(), Advice.NONE);
         }
     }
 

@@ -62,7 +62,7 @@ public final class DoctorCommand extends Command {
                         (finding.isFine() ? Style.SUCCESS : Style.ERROR).of(String.format("%-5s", verdict)),
                         Style.PLAIN.of(String.format(" %-10s %s", finding.about(), text)));
         if (finding.why() != null) output().line("        why: " + finding.why());
-        String whatToTry = invocation().advice().complete(finding.whatToTry());
+        String whatToTry = invocation().adviceRenderer().renderIfAny(finding.whatToTry());
         if (whatToTry != null) output().line("        try: " + whatToTry);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("about", finding.about());

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.agent;
 import dev.fileswarm.agent.app.daemon.AgentSettings;
 import dev.fileswarm.agent.app.daemon.StartCheck;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -172,8 +173,8 @@ final class Examination {
                             "credential",
                             "the tracker does not know " + name.get() + " any more",
                             "the name was deregistered or removed by the operator, or the tracker's data was reset",
-                            "fileswarm register " + name.get()
-                                    + "; if that is refused, ask the operator for a join link")
+                            Advice.ofCommand("register " + name.get())
+                                    .and("; if that is refused, ask the operator for a join link"))
                     .onTerminal(name.get() + " is no longer registered");
         }
         String expiry = new SessionFile(home.sessionFile())
@@ -196,7 +197,7 @@ final class Examination {
                             "disk",
                             "nothing can be written here",
                             "the file system is read-only",
-                            "download elsewhere: fileswarm get FILE --into DIR")
+                            Advice.of("download elsewhere: ").command("get FILE --into DIR"))
                     .onTerminal("cannot write to the current folder");
         }
         if (Math.min(store.getUsableSpace(), here.getUsableSpace()) < LITTLE_ROOM_BYTES) {
@@ -204,7 +205,7 @@ final class Examination {
                     "disk",
                     room + ", " + Sizes.of(store.getUsableSpace()) + " at " + folder,
                     "less than 1 GiB is free",
-                    "free some space, or download elsewhere: fileswarm get FILE --into DIR");
+                    Advice.of("free some space, or download elsewhere: ").command("get FILE --into DIR"));
         }
         return Finding.fine("disk", room).onTerminal(Sizes.of(here.getUsableSpace()) + " free in the current folder");
     }

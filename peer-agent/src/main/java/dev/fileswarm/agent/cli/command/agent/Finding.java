@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,17 +19,25 @@ record Finding(
         String found,
         String summary,
         @Nullable String why,
-        @Nullable String whatToTry) {
+        Advice whatToTry) {
     static Finding fine(String about, String found) {
-        return new Finding(about, true, found, found, null, null);
+        return new Finding(about, true, found, found, null, Advice.NONE);
     }
 
     /** A hint that does not count as a problem, because its cause may lie with another machine. */
-    static Finding caution(String about, String found, String why, String whatToTry) {
+    static Finding caution(String about, String found, String why, Advice whatToTry) {
         return new Finding(about, true, found, found, why, whatToTry);
     }
 
+    static Finding caution(String about, String found, String why, String whatToTry) {
+        return caution(about, found, why, Advice.of(whatToTry));
+    }
+
     static Finding wrong(String about, String found, @Nullable String why, @Nullable String whatToTry) {
+        return wrong(about, found, why, Advice.of(whatToTry));
+    }
+
+    static Finding wrong(String about, String found, @Nullable String why, Advice whatToTry) {
         return new Finding(about, false, found, found, why, whatToTry);
     }
 

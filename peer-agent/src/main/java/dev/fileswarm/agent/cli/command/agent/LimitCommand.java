@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -53,7 +54,8 @@ public final class LimitCommand extends Command {
                 "no-agent",
                 "the agent is not running",
                 null,
-                "set \"limit-up\" or \"limit-down\" in config.toml; or start it: fileswarm peer --limit-up RATE");
+                Advice.of("set \"limit-up\" or \"limit-down\" in config.toml; or start it: ")
+                        .command("peer --limit-up RATE"));
     }
 
     private void show(String direction, long limit, long bytesPerSecond, long bytes) {

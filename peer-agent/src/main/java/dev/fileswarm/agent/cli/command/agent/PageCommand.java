@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.page.WebPage;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -33,7 +34,10 @@ public final class PageCommand extends Command {
         BackgroundAgent.runningOrStarted(invocation());
         LocalApiAddress address = LocalApiAddress.read(home().agentFile())
                 .orElseThrow(() -> CommandFailure.failed(
-                        "agent-ended", "the agent stopped unexpectedly", null, "run the command again"));
+                        "agent-ended",
+                        "the agent stopped unexpectedly",
+                        null,
+                        Advice.toRepeat("run the command again")));
         String link = WebPage.link(address);
         output().line(link);
         boolean isOpened = !noBrowser && Browser.open(link, surroundings().environment());

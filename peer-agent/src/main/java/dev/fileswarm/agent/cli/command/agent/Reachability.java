@@ -6,6 +6,7 @@ import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.daemon.PortSettings;
 import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Member;
@@ -94,7 +95,7 @@ final class Reachability {
             return wrong(
                     "the agent is not running",
                     "nobody can download the files that you offer from this machine",
-                    "start it: fileswarm peer");
+                    Advice.of("start it: ").command("peer"));
         }
         return Finding.fine(
                         ABOUT,
@@ -120,7 +121,7 @@ final class Reachability {
             return wrong(
                             listening + ", but the tracker knows no address",
                             "the agent is not online",
-                            "fileswarm status")
+                            Advice.ofCommand("status"))
                     .onTerminal("the tracker has no address for this peer");
         }
         if (isLocalOnly(listed) && mayHaveRemoteMembers()) {
@@ -269,6 +270,10 @@ final class Reachability {
     }
 
     private static Finding wrong(String found, String why, String whatToTry) {
+        return wrong(found, why, Advice.of(whatToTry));
+    }
+
+    private static Finding wrong(String found, String why, Advice whatToTry) {
         return Finding.wrong(ABOUT, found, why, whatToTry);
     }
 }

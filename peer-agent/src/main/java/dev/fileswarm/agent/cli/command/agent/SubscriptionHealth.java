@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.values.Sizes;
@@ -8,7 +9,6 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -31,17 +31,34 @@ record SubscriptionHealth(List<SubscriptionStatus> statuses) {
 
     /** The subscriptions that have failed, or that wait although they know their version. */
     List<Finding> obstacles() {
-        List<Finding> findings = new ArrayList<>();
-        for (SubscriptionStatus status : statuses) {
-            State state = status.progress().state();
-            String reason = status.progress().reason();
-            boolean isStuck = state == State.FAILED || (state == State.WAITING && status.wantedVersion() != null);
-            if (!isStuck || reason == null) continue;
-            String found = "the subscription to " + status.artifact()
-                    + (state == State.FAILED ? " has failed" : " is waiting");
-            findings.add(Finding.caution(ABOUT, found, reason, "fileswarm subscriptions"));
-        }
-        return findings;
+        return statuses.stream()
+                .filter(SubscriptionHealth::isStuck)
+                .map(status -> Finding.caution(
+                        ABOUT,
+                        headline(status),
+                        status.progress().explanation().text(),
+                        Advice.ofCommand("subscriptions")))
+                .toList();
+    }
+
+    /** The obstacles, each in one line. */
+    List<Advice> warnings() {
+        return statuses.stream()
+                .filter(SubscriptionHealth::isStuck)
+                .map(status ->
+                        Advice.of(headline(status) + ": ").and(status.progress().explanation()))
+                .toList();
+    }
+
+    private static boolean isStuck(SubscriptionStatus status) {
+        State state = status.progress().state();
+        return status.progress().reason() != null
+                && (state == State.FAILED || (state == State.WAITING && status.wantedVersion() != null));
+    }
+
+    private static String headline(SubscriptionStatus status) {
+        return "the subscription to " + status.artifact()
+                + (status.progress().state() == State.FAILED ? " has failed" : " is waiting");
     }
 
     /** The old versions that stay until the user deletes them. */

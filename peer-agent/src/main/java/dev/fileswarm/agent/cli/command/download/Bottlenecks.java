@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.WhyReport;
 import java.util.List;
@@ -16,44 +17,53 @@ final class Bottlenecks {
     private Bottlenecks() {}
 
     /** One sentence per bottleneck, the current one first. */
-    static List<String> of(WhyReport report) {
-        String resume = "fileswarm resume " + ContentId.parse(report.content()).shortForm();
+    static List<Advice> of(WhyReport report) {
+        Advice resume =
+                Advice.ofCommand("resume " + ContentId.parse(report.content()).shortForm());
         return report.bounds().stream().map(bound -> explain(bound, resume)).toList();
     }
 
-    private static String explain(Bound bound, String resume) {
+    private static Advice explain(Bound bound, Advice resume) {
         return switch (bound.bound()) {
-            case Bound.FINISHED -> "the download is complete";
-            case Bound.PARTIAL -> "the requested chunks are complete; to download the rest: " + resume;
-            case Bound.PAUSED -> "the download is paused; to continue: " + resume;
-            case Bound.FAILED -> "the download failed: " + bound.why() + "; to retry: " + resume;
-            case Bound.NO_AGENT -> "the agent is not running; to continue: " + resume;
-            case Bound.NAMING -> "all data has arrived and is being written to disk";
-            case Bound.TRACKER_AWAY -> "the tracker is unreachable: " + bound.why();
-            case Bound.NO_SOURCE -> "no peer with this file is reachable" + reason(bound);
-            case Bound.REACHING -> "the download is starting: " + bound.why();
-            case Bound.NO_MANIFEST -> "the download is starting: waiting for the chunk hashes";
-            case Bound.NO_HOLDER -> "no connected peer has " + chunks(bound);
+            case Bound.FINISHED -> Advice.of("the download is complete");
+            case Bound.PARTIAL ->
+                Advice.of("the requested chunks are complete; to download the rest: ")
+                        .and(resume);
+            case Bound.PAUSED ->
+                Advice.of("the download is paused; to continue: ").and(resume);
+            case Bound.FAILED ->
+                Advice.of("the download failed: " + bound.why() + "; to retry: ")
+                        .and(resume);
+            case Bound.NO_AGENT ->
+                Advice.of("the agent is not running; to continue: ").and(resume);
+            case Bound.NAMING -> Advice.of("all data has arrived and is being written to disk");
+            case Bound.TRACKER_AWAY -> Advice.of("the tracker is unreachable: " + bound.why());
+            case Bound.NO_SOURCE -> Advice.of("no peer with this file is reachable" + reason(bound));
+            case Bound.REACHING -> Advice.of("the download is starting: " + bound.why());
+            case Bound.NO_MANIFEST -> Advice.of("the download is starting: waiting for the chunk hashes");
+            case Bound.NO_HOLDER -> Advice.of("no connected peer has " + chunks(bound));
             case Bound.SILENT ->
-                "no data from " + listed(bound.peers(), bound.peers().size()) + " for " + Math.round(bound.seconds())
-                        + " s; retrying and looking for other peers";
+                Advice.of("no data from " + listed(bound.peers(), bound.peers().size()) + " for "
+                        + Math.round(bound.seconds()) + " s; retrying and looking for other peers");
             case Bound.YOUR_LIMIT ->
-                "your download limit is " + Count.rate(bound.limitBytesPerSecond()) + " (using " + rate(bound)
-                        + "); to remove it: fileswarm limit --down off";
-            case Bound.DISK -> "the disk is too slow: data waits for it " + percent(bound) + " of the time";
-            case Bound.PROCESSOR -> "the CPU is too slow: data waits for hashing " + percent(bound) + " of the time";
+                Advice.of("your download limit is " + Count.rate(bound.limitBytesPerSecond()) + " (using " + rate(bound)
+                                + "); to remove it: ")
+                        .command("limit --down off");
+            case Bound.DISK -> Advice.of("the disk is too slow: data waits for it " + percent(bound) + " of the time");
+            case Bound.PROCESSOR ->
+                Advice.of("the CPU is too slow: data waits for hashing " + percent(bound) + " of the time");
             case Bound.LOSS ->
-                percent(bound) + " packet loss from " + String.join(", ", bound.peers()) + " (round trip "
-                        + millis(bound) + ")";
+                Advice.of(percent(bound) + " packet loss from " + String.join(", ", bound.peers()) + " (round trip "
+                        + millis(bound) + ")");
             case Bound.LINK ->
-                String.join(", ", bound.peers()) + " is the only source and sends " + rate(bound)
-                        + (bound.seconds() == 0 ? "" : " (latency " + millis(bound) + ")");
-            case Bound.EVERYBODY_BUSY -> busy(bound);
+                Advice.of(String.join(", ", bound.peers()) + " is the only source and sends " + rate(bound)
+                        + (bound.seconds() == 0 ? "" : " (latency " + millis(bound) + ")"));
+            case Bound.EVERYBODY_BUSY -> Advice.of(busy(bound));
             case Bound.SITE_LINE ->
-                "the line into site " + bound.why() + ", or the senders beyond it ("
-                        + Count.rate(bound.bytesPerSecond()) + ")";
-            case Bound.GROWING -> "no bottleneck yet; the speed is still ramping up";
-            default -> bound.bound(); // reported by a newer agent
+                Advice.of("the line into site " + bound.why() + ", or the senders beyond it ("
+                        + Count.rate(bound.bytesPerSecond()) + ")");
+            case Bound.GROWING -> Advice.of("no bottleneck yet; the speed is still ramping up");
+            default -> Advice.of(bound.bound()); // reported by a newer agent
         };
     }
 

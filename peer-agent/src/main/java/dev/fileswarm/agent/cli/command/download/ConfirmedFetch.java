@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -56,6 +57,6 @@ final class ConfirmedFetch {
                 "stopped",
                 "stopped " + request.fileName() + " at " + reached + " %",
                 part.heldChunks() == 0 ? "nothing was downloaded" : "the partial data is kept in " + part.file(),
-                "run the same command again to resume");
+                Advice.toRepeat("run the same command again to resume"));
     }
 }

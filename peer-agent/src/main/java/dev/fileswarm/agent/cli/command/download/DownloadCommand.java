@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
@@ -38,7 +39,9 @@ abstract class DownloadCommand extends Command implements Lacking {
 
     final DownloadsService downloads() throws IOException, AgentException, InterruptedException {
         if (files.isEmpty() == !all) {
-            throw CommandFailure.usage("specify either downloads or --all", "list them: fileswarm downloads");
+            throw CommandFailure.usage(
+                    "specify either downloads or --all",
+                    Advice.of("list them: ").command("downloads"));
         }
         HomeState.checkIfStopped(home(), store -> StoredDownloads.requireKnown(store, chosen()));
         return agent().downloads();

@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
-import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -113,7 +114,11 @@ public final class GetCommand extends Command {
             return Farewell.before(() -> get(destination, transfer));
         } catch (InterruptedException e) {
             throw new CommandFailure(
-                    ExitStatus.INTERRUPTED, "interrupted", "interrupted", null, "run the same command again to resume");
+                    ExitStatus.INTERRUPTED,
+                    "interrupted",
+                    "interrupted",
+                    null,
+                    Advice.toRepeat("run the same command again to resume"));
         }
     }
 
@@ -133,7 +138,7 @@ public final class GetCommand extends Command {
         if (LOCAL_PATH.matcher(operands.getLast()).matches()) {
             throw CommandFailure.usage(
                     "unexpected path \"" + operands.getLast() + "\"",
-                    "to save there, write --into " + Advice.quoted(operands.getLast()));
+                    "to save there, write --into " + ShellWord.of(operands.getLast()));
         }
         if (destination.name() != null) {
             throw CommandFailure.usage("-o names one file, but several were requested", "use --into DIR");
@@ -192,8 +197,10 @@ public final class GetCommand extends Command {
         boolean isSeeding = BackgroundAgent.running(home()).isPresent();
         output().note(
                         isSeeding
-                                ? "seeding while the agent runs; see \"fileswarm shares\""
-                                : "not seeding; add --seed to serve it to other peers");
+                                ? Advice.of("seeding while the agent runs; see \"")
+                                        .command("shares")
+                                        .and("\"")
+                                : Advice.of("not seeding; add --seed to serve it to other peers"));
     }
 
     private GetQueue.Transfer prepared(Destination destination) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.service.DownloadStatus;
@@ -62,12 +63,17 @@ interface GetResult {
         public void print(Output output) {
             String what = download.name() + " into " + download.folder();
             if (download.state().equals(DownloadStatus.PAUSED)) {
-                output.note(download.name() + " is paused; run \"fileswarm resume\" to continue");
+                output.note(Advice.of(download.name() + " is paused; run \"")
+                        .command("resume")
+                        .and("\" to continue"));
             } else {
                 output.done(output.wording(
-                        (wasRunning ? "already downloading " : "downloading ") + what + "; see \"fileswarm downloads\"",
-                        (wasRunning ? "already fetching " : "fetching ") + what
-                                + "; \"fileswarm downloads\" shows how far"));
+                        Advice.of((wasRunning ? "already downloading " : "downloading ") + what + "; see \"")
+                                .command("downloads")
+                                .and("\""),
+                        Advice.of((wasRunning ? "already fetching " : "fetching ") + what + "; \"")
+                                .command("downloads")
+                                .and("\" shows how far")));
             }
         }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.download;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -161,7 +162,7 @@ final class Operands {
             throw CommandFailure.notFound(
                     "file-not-found",
                     "no offered file matches \"" + text + "\"",
-                    "fileswarm list shows the offered files");
+                    Advice.ofCommand("list").and(" shows the offered files"));
         }
         for (Map.Entry<String, Set<ContentId>> match : matches.entrySet()) {
             attempt(() -> addMatch(match.getKey(), match.getValue()));

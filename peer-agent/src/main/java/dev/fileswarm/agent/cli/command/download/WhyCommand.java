@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -15,7 +16,6 @@ import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
@@ -62,14 +62,16 @@ public final class WhyCommand extends Command {
     }
 
     private void showWaiting(SubscriptionStatus status) {
-        String reason = Objects.requireNonNullElse(status.progress().reason(), "the download is starting");
-        output().event("waiting", Map.of("artifact", status.artifact(), "why", reason));
+        Advice reason = status.progress().reason() == null
+                ? Advice.of("the download is starting")
+                : status.progress().explanation();
+        output().event("waiting", Map.of("artifact", status.artifact(), "why", reason.text()));
         String heading = status.artifact() + ": waiting for v" + status.wantedVersion();
         if (output().isForPerson()) {
             output().line(heading);
             output().paragraph("  ", reason);
         } else if (!output().isJson()) {
-            output().note(heading + ": " + reason); // piped stdout lists only downloads
+            output().note(Advice.of(heading + ": ").and(reason)); // piped stdout lists only downloads
         }
     }
 
@@ -79,7 +81,7 @@ public final class WhyCommand extends Command {
         String rate = report.bytesPerSecond() == 0 ? "" : ", " + Count.rate(report.bytesPerSecond());
         output().line(report.name() + ": " + percent + " % of " + Sizes.of(report.totalBytes()) + rate);
         String lead = "  ";
-        for (String bound : output().isForPerson() ? Bottlenecks.of(report) : BoundLines.of(report)) {
+        for (Advice bound : output().isForPerson() ? Bottlenecks.of(report) : BoundLines.of(report)) {
             output().paragraph(lead, bound);
             lead = "  also: ";
         }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -32,7 +33,8 @@ public final class CompletionCommand extends Command {
             case "zsh" -> CompletionScript.zsh(all);
             default ->
                 throw CommandFailure.usage(
-                        "unsupported shell \"" + shell + "\" (choose bash or zsh)", "fileswarm completion bash");
+                        "unsupported shell \"" + shell + "\" (choose bash or zsh)",
+                        Advice.ofCommand("completion bash"));
         };
         output().line(script);
         output().result(Map.of("shell", shell, "script", script));

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -106,7 +107,8 @@ public enum LauncherWord {
                 Printable.of("\"" + word() + "\" does not take " + String.join(", ", options)),
                 "it takes no global options, and its own options go after its name",
                 needsCheckout()
-                        ? "fileswarm " + word()
-                        : "choose its folder with --data DIR; list its options: fileswarm " + word() + " --help");
+                        ? Advice.ofCommand(word())
+                        : Advice.of("choose its folder with --data DIR; list its options: ")
+                                .command(word() + " --help"));
     }
 }

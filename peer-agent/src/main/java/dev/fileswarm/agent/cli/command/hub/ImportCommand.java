@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
@@ -91,7 +92,7 @@ public final class ImportCommand extends Command {
             Map<String, Object> fields = print(source, report);
             RolloutId rollout = RolloutId.of(report.version(), source.tag(), report.counter());
             if (!strategy.equals(Strategy.NONE) && !goal.waits())
-                output().note("follow the rollout: " + rollout.watchCommand());
+                output().note(Advice.of("follow the rollout: ").and(rollout.watchCommand()));
             fields.putAll(RolloutWatch.await(invocation(), rollout, goal));
             output().result(fields);
         }
@@ -152,7 +153,7 @@ public final class ImportCommand extends Command {
         }
 
         @Override
-        public void note(String text) {
+        public void note(Advice text) {
             output.note(text);
         }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.people;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -22,12 +23,13 @@ public final class NoticeText {
     private NoticeText() {}
 
     static String of(NoticeEntry entry, Output output) {
-        return timeOf(entry) + "  " + lineOf(entry.notice(), output);
+        return timeOf(entry) + "  "
+                + Printable.of(lineOf(entry.notice(), output).text());
     }
 
-    /** The notice alone, safe to print. */
-    public static String lineOf(Notice notice, Output output) {
-        return Printable.of(output.wording(NoticeLines.onTerminal(notice), NoticeLines.of(notice)));
+    /** The notice alone. It may contain control characters. */
+    public static Advice lineOf(Notice notice, Output output) {
+        return output.wording(NoticeLines.onTerminal(notice), NoticeLines.of(notice));
     }
 
     /** Such as {@code peer-came}. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.people;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
@@ -68,7 +69,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
         if (what.equalsIgnoreCase("list")) return list();
         if (name == null) {
             throw CommandFailure.usage(
-                    "missing peer name or message after \"private " + what + "\"", "fileswarm help private");
+                    "missing peer name or message after \"private " + what + "\"", Advice.ofCommand("help private"));
         }
         return switch (what.toLowerCase(Locale.ROOT)) {
             case "start" -> {
@@ -97,7 +98,8 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     }
 
     private ExitStatus list() throws IOException, AgentException {
-        if (name != null) throw CommandFailure.usage("unexpected argument \"" + name + "\"", "fileswarm private list");
+        if (name != null)
+            throw CommandFailure.usage("unexpected argument \"" + name + "\"", Advice.ofCommand("private list"));
         Optional<AgentService> agent = BackgroundAgent.running(home());
         List<PrivateTalk> talks = agent.isPresent() ? agent.get().people().privateTalks() : List.of();
         Table table = new Table(output(), "private-link", "NAME", "SINCE", "OPENED BY").optional("SINCE");
@@ -120,6 +122,6 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
         if (text.isEmpty()) return;
         throw CommandFailure.usage(
                 "unexpected argument \"" + text.getFirst() + "\"",
-                "send a message: fileswarm private say " + name + " TEXT");
+                Advice.of("send a message: ").command("private say " + name + " TEXT"));
     }
 }

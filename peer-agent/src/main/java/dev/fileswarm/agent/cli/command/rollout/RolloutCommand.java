@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.Member;
 import dev.fileswarm.agent.cli.command.Command;
@@ -116,7 +117,7 @@ public final class RolloutCommand extends Command {
         if (goal.waits() && (action == Action.LIST || action == Action.HISTORY))
             throw CommandFailure.usage(
                     "rollout " + action + " does not wait",
-                    "follow one rollout: fileswarm rollout status NAME --watch");
+                    Advice.of("follow one rollout: ").command("rollout status NAME --watch"));
         switch (action) {
             case START -> start(reference(), goal);
             case STATUS -> status(reference(), goal);
@@ -131,7 +132,8 @@ public final class RolloutCommand extends Command {
     private Reference reference() {
         if (name != null) return ArtifactLookup.parse(name);
         throw CommandFailure.usage(
-                "rollout " + action + " needs REF, such as anna/model", "list the rollouts: fileswarm rollout list");
+                "rollout " + action + " needs REF, such as anna/model",
+                Advice.of("list the rollouts: ").command("rollout list"));
     }
 
     private void list() throws IOException, AgentException, InterruptedException {
@@ -226,7 +228,8 @@ public final class RolloutCommand extends Command {
             throws IOException, AgentException, InterruptedException {
         agent(); // serves the version, if this machine has it
         output().done(verb + " " + rollout.reference() + " v" + rollout.version());
-        if (!goal.waits()) output().note("follow it: " + RolloutFailures.watchCommand(rollout.reference()));
+        if (!goal.waits())
+            output().note(Advice.of("follow it: ").and(RolloutFailures.watchCommand(rollout.reference())));
         await(rollout, goal);
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
@@ -52,15 +53,18 @@ final class RolloutDisplay {
         if (rollout.lost() > 0)
             once(
                     output::warn,
-                    Count.of(rollout.lost(), "machine") + " left the rollout while switching to v" + rollout.version());
+                    Advice.of(Count.of(rollout.lost(), "machine") + " left the rollout while switching to v"
+                            + rollout.version()));
         if (rollout.phase().equals("canary")
                 && rollout.canaryGroup() != null
                 && snapshot.subscribers().stream().noneMatch(Subscriber::canary))
-            once(output::warn, "no subscriber in " + rollout.canaries() + " is online; the rollout waits for one");
+            once(
+                    output::warn,
+                    Advice.of("no subscriber in " + rollout.canaries() + " is online; the rollout waits for one"));
     }
 
-    private void once(Consumer<String> printer, String sentence) {
-        if (explained.add(sentence)) printer.accept(sentence);
+    private void once(Consumer<Advice> printer, Advice sentence) {
+        if (explained.add(sentence.text())) printer.accept(sentence);
     }
 
     /** Replaces a terminal's redrawn table with one that stays. */
@@ -92,20 +96,24 @@ final class RolloutDisplay {
         }
     }
 
-    /** Says how to subscribe. The command is for other machines, so it must not get this home's options as a note's would. */
+    /** Says how to subscribe. */
     void explainNoSubscribers(RolloutSnapshot snapshot) {
         String problem = "nobody subscribes to " + withTag(snapshot.rollout());
-        output.warn(output.isJson() ? problem + "; on each machine: " + snapshot.subscribeCommand() : problem);
-        output.line("to subscribe, on each machine: " + snapshot.subscribeCommand());
+        output.warn(
+                output.isJson()
+                        ? Advice.of(problem + "; on each machine: ").and(snapshot.subscribeCommand())
+                        : Advice.of(problem));
+        output.line(
+                "to subscribe, on each machine: " + snapshot.subscribeCommand().text());
     }
 
     /** Shows, outside stdout, where the artifact's other subscribers are. */
     void showOtherTags(List<Rollout> others) {
         for (Rollout other : others) {
             String state = other.halted() || other.paused() ? other.phase() : other.status();
-            String line = withTag(other) + " v" + other.version() + ": " + state + ", "
-                    + other.counts().live() + " of " + other.subscribers() + " live; see: fileswarm rollout status "
-                    + ShellWord.of(other.reference());
+            Advice line = Advice.of(withTag(other) + " v" + other.version() + ": " + state + ", "
+                            + other.counts().live() + " of " + other.subscribers() + " live; see: ")
+                    .command("rollout status " + ShellWord.of(other.reference()));
             if (other.failed()) output.warn(line);
             else output.note(line);
         }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
@@ -46,9 +47,9 @@ final class RolloutFailures {
         List<Subscriber> failed = snapshot.in(State.FAILED);
         Rollout rollout = snapshot.rollout();
         String outcome = rollout.halted() ? " is halted: it failed on " : " failed on ";
-        String rollBack = rollbackTarget == null
-                ? ""
-                : "; or go back to v" + rollbackTarget + ": fileswarm rollback " + snapshot.argument();
+        Advice rollBack = rollbackTarget == null
+                ? Advice.NONE
+                : Advice.of("; or go back to v" + rollbackTarget + ": ").command("rollback " + snapshot.argument());
         String message = failed.isEmpty()
                 ? "the rollout of " + snapshot.subject() + (rollout.halted() ? " is halted" : " failed")
                 : "the rollout of " + snapshot.subject() + outcome + failed.size() + " of "
@@ -57,7 +58,9 @@ final class RolloutFailures {
                 rollout.halted() ? "rollout-halted" : "rollout-failed",
                 message,
                 failed.isEmpty() ? null : reasons(failed),
-                "fix the cause, then: fileswarm rollout retry " + snapshot.argument() + rollBack);
+                Advice.of("fix the cause, then: ")
+                        .command("rollout retry " + snapshot.argument())
+                        .and(rollBack));
     }
 
     private static CommandFailure stalled(RolloutSnapshot snapshot, SourceProblem problem) {
@@ -77,7 +80,7 @@ final class RolloutFailures {
                     TIMED_OUT,
                     after(timeout) + snapshot.subject() + " is live nowhere",
                     "nobody subscribes to it",
-                    "on each machine: " + snapshot.subscribeCommand());
+                    Advice.of("on each machine: ").and(snapshot.subscribeCommand()));
         }
         RolloutSnapshot late = missing.isEmpty() ? snapshot : new RolloutSnapshot(snapshot.rollout(), missing);
         String why = Stream.of(State.values())
@@ -88,20 +91,20 @@ final class RolloutFailures {
                 TIMED_OUT, after(timeout) + snapshot.liveSentence(), why.isEmpty() ? null : why, nextStep(snapshot));
     }
 
-    private static String nextStep(RolloutSnapshot snapshot) {
+    private static Advice nextStep(RolloutSnapshot snapshot) {
         if (snapshot.rollout().paused()) return promoteAdvice(snapshot);
         return snapshot.stuck().isEmpty() ? keepWatching(snapshot.rollout().reference()) : stuckAdvice(snapshot);
     }
 
-    static String promoteAdvice(RolloutSnapshot snapshot) {
-        return "the rollout is paused after its canaries; to continue: fileswarm rollout promote "
-                + snapshot.argument();
+    static Advice promoteAdvice(RolloutSnapshot snapshot) {
+        return Advice.of("the rollout is paused after its canaries; to continue: ")
+                .command("rollout promote " + snapshot.argument());
     }
 
-    static String stuckAdvice(RolloutSnapshot snapshot) {
-        return RolloutSnapshot.names(snapshot.stuck())
-                + " went offline while switching; to go on without waiting: fileswarm rollout retry "
-                + snapshot.argument();
+    static Advice stuckAdvice(RolloutSnapshot snapshot) {
+        return Advice.of(RolloutSnapshot.names(snapshot.stuck())
+                        + " went offline while switching; to go on without waiting: ")
+                .command("rollout retry " + snapshot.argument());
     }
 
     private static CommandFailure timedOutUnseen(Reference tag, Duration timeout) {
@@ -125,31 +128,31 @@ final class RolloutFailures {
                 SUPERSEDED,
                 "the rollout of " + newer.reference() + " v" + version + " was superseded",
                 "the tag has moved again, to v" + newer.version(),
-                "follow the new rollout: " + watchCommand(newer.reference()));
+                Advice.of("follow the new rollout: ").and(watchCommand(newer.reference())));
     }
 
     private static CommandFailure removed(Reference reference) {
-        return CommandFailure.failed(SUPERSEDED, reference + " was removed during the rollout", null, null);
+        return CommandFailure.failed(SUPERSEDED, reference + " was removed during the rollout", null, Advice.NONE);
     }
 
     static CommandFailure notPaused(Rollout rollout) {
-        String status = "fileswarm rollout status " + ShellWord.of(rollout.reference());
+        Advice status = Advice.ofCommand("rollout status " + ShellWord.of(rollout.reference()));
         String why = rollout.pause() ? "its canaries are not live yet" : "it was started without --pause";
         return CommandFailure.failed(
                 "rollout-not-paused",
                 "the rollout of " + rollout.reference() + " v" + rollout.version() + " is not paused",
                 rollout.halted() ? "a failure has halted it" : why,
                 rollout.pause() && !rollout.halted()
-                        ? "wait for them: " + status + " --wait --require canaries"
-                        : "see its state: " + status);
+                        ? Advice.of("wait for them: ").and(status).and(" --wait --require canaries")
+                        : Advice.of("see its state: ").and(status));
     }
 
-    static String watchCommand(Reference tag) {
-        return "fileswarm rollout status " + ShellWord.of(tag) + " --watch";
+    static Advice watchCommand(Reference tag) {
+        return Advice.ofCommand("rollout status " + ShellWord.of(tag) + " --watch");
     }
 
-    private static String keepWatching(Reference tag) {
-        return "the rollout continues; follow it: " + watchCommand(tag);
+    private static Advice keepWatching(Reference tag) {
+        return Advice.of("the rollout continues; follow it: ").and(watchCommand(tag));
     }
 
     private static String after(Duration timeout) {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Rollout;
 
@@ -31,7 +32,7 @@ public record RolloutId(PeerName owner, ArtifactName name, Reference.Tag tag, lo
         return new Reference(owner, name, new Reference.Version(version));
     }
 
-    public String watchCommand() {
+    public Advice watchCommand() {
         return RolloutFailures.watchCommand(reference());
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
@@ -59,7 +60,9 @@ public final class RolloutWatch implements RolloutsService.WatchListener {
         try {
             return Farewell.before(new RolloutWatch(invocation, id, goal)::await);
         } catch (InterruptedException e) {
-            invocation.output().note("the rollout continues; follow it: " + id.watchCommand());
+            invocation
+                    .output()
+                    .note(Advice.of("the rollout continues; follow it: ").and(id.watchCommand()));
             throw e;
         }
     }
@@ -134,7 +137,7 @@ public final class RolloutWatch implements RolloutsService.WatchListener {
         if (!offline.isEmpty())
             output.warn("offline, and to be updated on their return: " + RolloutSnapshot.names(offline));
         if (!snapshot.rollout().complete() && !snapshot.rollout().paused())
-            output.note("the rollout continues; follow it: " + id.watchCommand());
+            output.note(Advice.of("the rollout continues; follow it: ").and(id.watchCommand()));
         fields.put("rollout", RolloutJson.of(snapshot));
     }
 

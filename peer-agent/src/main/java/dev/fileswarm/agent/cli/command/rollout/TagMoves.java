@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
@@ -23,8 +24,10 @@ public final class TagMoves {
         if (reference.selector() instanceof Reference.Tag tag) return tag;
         throw CommandFailure.usage(
                 reference + " names a version, but a rollout belongs to a tag",
-                "name the tag, or none for latest: " + ShellWord.of(reference.withSelector(Reference.Tag.LATEST))
-                        + "; to roll this version out: fileswarm rollout start " + ShellWord.of(reference));
+                Advice.of("name the tag, or none for latest: "
+                                + ShellWord.of(reference.withSelector(Reference.Tag.LATEST))
+                                + "; to roll this version out: ")
+                        .command("rollout start " + ShellWord.of(reference)));
     }
 
     /** Warns if the version has no source, and returns the fields of the JSON result. */
@@ -59,7 +62,7 @@ public final class TagMoves {
                         : id.reference() + " is already v" + id.version() + "; no new rollout was started");
         Map<String, @Nullable Object> fields = report(invocation, change, tag.name());
         if (!goal.waits()) {
-            output.note("follow it: " + id.watchCommand());
+            output.note(Advice.of("follow it: ").and(id.watchCommand()));
             // Without a tag in the command, the user may have meant the one that the machines follow.
             if (tag.equals(Reference.Tag.LATEST))
                 new RolloutDisplay(invocation)

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.Failures;
@@ -105,8 +106,8 @@ public final class ListCommand extends Command {
     private ExitStatus showCached() throws IOException {
         TableFile.Seen seen = fromAgent()
                 .or(this::fromFile)
-                .orElseThrow(() ->
-                        CommandFailure.notFound("nothing-cached", "there is no cached list yet", "fileswarm list"));
+                .orElseThrow(() -> CommandFailure.notFound(
+                        "nothing-cached", "there is no cached list yet", Advice.ofCommand("list")));
         List<FileRow> rows = seen.rows().stream().limit(limit).toList();
         boolean isCut = rows.size() < seen.rows().size();
         show(rows, output().wording("the cached list is empty", "no files were offered by anybody online"));

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.output.Table;
@@ -72,7 +73,10 @@ public final class SearchCommand extends Command implements Lacking {
         OfferFilter filter = filter();
         if (filter.equals(OfferFilter.ALL)) {
             throw CommandFailure.usage(
-                    "nothing to search for", "fileswarm search WORD; or list everything: fileswarm list --all");
+                    "nothing to search for",
+                    Advice.ofCommand("search WORD")
+                            .and("; or list everything: ")
+                            .command("list --all"));
         }
         Offers found = member().lookups().offers(filter, limit);
         boolean hasArtifacts = ArtifactRows.show(

@@ -2,10 +2,11 @@ package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Seconds;
@@ -89,6 +90,6 @@ public final class SearchFileCommand extends Command {
                 "not-complete",
                 Printable.escaped(file) + " is still not fully available after " + Count.of(wait, "second"),
                 null,
-                "see what each peer has: fileswarm search-file " + Advice.quoted(file));
+                Advice.of("see what each peer has: ").command("search-file " + ShellWord.of(file)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.service;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Leaving;
@@ -59,7 +60,8 @@ final class Service {
     /** Starts the service anew, and waits until its agent accepts commands. */
     void restart() throws IOException, InterruptedException {
         if (!isInstalled()) {
-            throw CommandFailure.notFound("no-service", "the service is not installed", "fileswarm service install");
+            throw CommandFailure.notFound(
+                    "no-service", "the service is not installed", Advice.ofCommand("service install"));
         }
         systemctl.stop();
         // An agent that a command started in the background would hold the home's lock.
@@ -110,7 +112,7 @@ final class Service {
                 "not-joined",
                 owner.home().folder() + " has not joined a tracker",
                 "the service needs a name",
-                "fileswarm join 'LINK' --name NAME");
+                Advice.ofCommand("join 'LINK' --name NAME"));
     }
 
     private void awaitAgent() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.service;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class Systemctl {
                 "no-systemd",
                 "a service needs systemd",
                 why,
-                "have this machine's own service manager run: fileswarm peer");
+                Advice.of("have this machine's own service manager run: ").command("peer"));
     }
 
     /** Returns whether the machine runs systemd. In a chroot or an image build it does not, yet units can be enabled. */

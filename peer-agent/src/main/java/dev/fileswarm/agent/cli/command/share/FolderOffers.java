@@ -1,9 +1,10 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -38,7 +39,7 @@ final class FolderOffers {
             Optional<String> answer = answers.ask(question).map(text -> text.toLowerCase(Locale.ROOT));
             if (answer.isEmpty())
                 throw new CommandFailure(
-                        ExitStatus.INTERRUPTED, "interrupted", "no answer; nothing was shared", null, null);
+                        ExitStatus.INTERRUPTED, "interrupted", "no answer; nothing was shared", null, Advice.NONE);
             if (Set.of("", "y", "yes").contains(answer.get())) return true;
             if (Set.of("n", "no").contains(answer.get())) return false;
             question = "Answer y or n: ";
@@ -51,11 +52,10 @@ final class FolderOffers {
         dotFiles = 0;
         countLeftOut(folder);
         command.output()
-                .note("offering the files in " + Printable.escaped(folder.toString())
-                        + " under their base names: paths are dropped, and " + Count.of(links, "link") + " and "
-                        + Count.of(dotFiles, "dot-file")
-                        + " are left out. To share the folder as a whole: fileswarm push "
-                        + Advice.quoted(folder.toString()));
+                .note(Advice.of("offering the files in " + Printable.escaped(folder.toString())
+                                + " under their base names: paths are dropped, and " + Count.of(links, "link") + " and "
+                                + Count.of(dotFiles, "dot-file") + " are left out. To share the folder as a whole: ")
+                        .command("push " + ShellWord.of(folder.toString())));
     }
 
     private void countLeftOut(Path folder) {

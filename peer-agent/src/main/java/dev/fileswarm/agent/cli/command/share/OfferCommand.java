@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
@@ -97,7 +98,7 @@ public final class OfferCommand extends Command {
                 "member",
                 secrets.credentials(),
                 secrets.restricted(),
-                "take them back with: fileswarm withdraw FILE");
+                Advice.of("take them back with: ").command("withdraw FILE"));
         return report;
     }
 
@@ -148,9 +149,9 @@ public final class OfferCommand extends Command {
             Path shared = config().sharedFolder().get().resolve(file);
             if (Files.exists(shared)) return shared;
         }
-        String why = !isBareName || config().sharedFolder().isPresent()
-                ? "check the path"
-                : "check the name, or set the folder to look in: fileswarm setdir DIR";
+        Advice why = !isBareName || config().sharedFolder().isPresent()
+                ? Advice.of("check the path")
+                : Advice.of("check the name, or set the folder to look in: ").command("setdir DIR");
         throw MissingPath.failure(here, "file-not-found", "file", why);
     }
 }

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Printable;
-import dev.fileswarm.agent.cli.output.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Style;
@@ -83,7 +83,7 @@ final class OfferSummary implements AgentListener {
         boolean isTypable =
                 !share.name().startsWith("-") && Printable.escaped(share.name()).equals(share.name());
         return isTypable
-                ? Advice.quoted(share.name())
+                ? ShellWord.of(share.name())
                 : ContentId.parse(share.content()).shortForm();
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -170,7 +171,7 @@ public final class PushCommand extends Command {
             if (!report.moved())
                 output().note(rollout.reference() + " is already v" + rollout.version()
                         + "; no new rollout was started");
-            if (!goal.waits()) output().note("follow the rollout: " + rollout.watchCommand());
+            if (!goal.waits()) output().note(Advice.of("follow the rollout: ").and(rollout.watchCommand()));
         }
         fields.putAll(RolloutWatch.await(invocation(), rollout, goal));
         output().result(fields);
@@ -191,9 +192,9 @@ public final class PushCommand extends Command {
 
     private void noteOwnerKey(ArtifactVersion first) {
         if (!member().requireName().equals(new PeerName(first.owner()))) return;
-        output().note("back up " + home().keyFile() + ": it owns " + first.owner() + "/" + first.name()
-                + " and cannot be replaced; to restore it on a new machine: fileswarm join 'LINK' --name "
-                + first.owner() + " --key FILE");
+        output().note(Advice.of("back up " + home().keyFile() + ": it owns " + first.owner() + "/" + first.name()
+                        + " and cannot be replaced; to restore it on a new machine: ")
+                .command("join 'LINK' --name " + first.owner() + " --key FILE"));
     }
 
     private String target(Path source) {
@@ -221,7 +222,7 @@ public final class PushCommand extends Command {
                 "bad-reference",
                 cause.getMessage(),
                 null,
-                "give a name without a version number: fileswarm push PATH [OWNER/]NAME[:TAG]");
+                Advice.of("give a name without a version number: ").command("push PATH [OWNER/]NAME[:TAG]"));
     }
 
     private ExitStatus list(PushRequest request, ScanOptions options)

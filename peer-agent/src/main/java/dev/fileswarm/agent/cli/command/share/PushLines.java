@@ -2,8 +2,9 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
-import dev.fileswarm.agent.cli.output.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.tree.NameCollision;
@@ -76,7 +77,7 @@ final class PushLines {
 
     private static String getCommand(Reference.Tag tag, PushReport report) {
         Reference pushed = Reference.parse(report.version().reference()).withSelector(tag);
-        return "fileswarm get " + Advice.quoted(pushed.toString())
+        return "fileswarm get " + ShellWord.of(pushed.toString())
                 + (report.summary().hasOutsideLinks() ? " --outside-links" : "");
     }
 
@@ -108,7 +109,7 @@ final class PushLines {
                 isPrivate ? "reader" : "member",
                 summary.likelySecrets(),
                 summary.restricted(),
-                "leave them out with --exclude or .fileswarmignore");
+                Advice.of("leave them out with --exclude or .fileswarmignore"));
         for (NameCollision collision :
                 summary.collisions().stream().limit(MAX_NAMED).toList()) {
             output.warn(TreePaths.quote(collision.first()) + " and " + TreePaths.quote(collision.second())
@@ -119,15 +120,17 @@ final class PushLines {
     }
 
     static void warnOfSecrets(
-            Output output, String audience, PathSample credentials, PathSample restricted, String advice) {
+            Output output, String audience, PathSample credentials, PathSample restricted, Advice advice) {
         if (credentials.count() > 0) {
-            output.warn("likely secrets, which every " + audience + " can read once shared: " + names(credentials)
-                    + "; " + advice);
+            output.warn(Advice.of("likely secrets, which every " + audience + " can read once shared: "
+                            + names(credentials) + "; ")
+                    .and(advice));
         }
         if (restricted.count() > 0) {
-            output.warn("read access is restricted here, but every " + audience
-                    + " can read these once shared, and their mode is not kept: " + names(restricted)
-                    + "; if they are secret, " + advice);
+            output.warn(Advice.of("read access is restricted here, but every " + audience
+                            + " can read these once shared, and their mode is not kept: " + names(restricted)
+                            + "; if they are secret, ")
+                    .and(advice));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
@@ -58,7 +59,9 @@ public final class ReadersCommand extends Command {
         }
         if (action != null && readers.isEmpty()) {
             throw CommandFailure.usage(
-                    "no reader given", "fileswarm readers " + ShellWord.of(given) + " " + action + " NAME, or @GROUP");
+                    "no reader given",
+                    Advice.ofCommand("readers " + ShellWord.of(given) + " " + action + " NAME")
+                            .and(", or @GROUP"));
         }
         List<String> named = ReaderOptions.parse(readers);
         String artifact = given.owner() == null ? member().requireName() + "/" + given.name() : given.toString();

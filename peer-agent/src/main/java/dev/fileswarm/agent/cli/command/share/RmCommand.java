@@ -1,10 +1,11 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -67,8 +68,9 @@ public final class RmCommand extends Command {
         if (!isVersion && reference.contains(":")) {
             throw CommandFailure.usage(
                     reference + " names a tag, not a version",
-                    "remove the tag with fileswarm untag " + Advice.quoted(reference)
-                            + ", or name the version by its number");
+                    Advice.of("remove the tag with ")
+                            .command("untag " + ShellWord.of(reference))
+                            .and(", or name the version by its number"));
         }
         String extent = isVersion ? "" : " and all its versions";
         List<String> tags = isVersion ? tagsOf(parsed) : List.of();
@@ -77,8 +79,8 @@ public final class RmCommand extends Command {
         String removed =
                 FetchingAgent.lookUp(invocation(), agent -> agent.trees().remove(parsed.toString(), force));
         if (!tags.isEmpty()) {
-            output().note("also removed its tags: " + String.join(", ", tags) + "; to set one again: fileswarm tag "
-                    + Advice.quoted(parsed.name().value()) + ":VERSION " + tags.getFirst());
+            output().note(Advice.of("also removed its tags: " + String.join(", ", tags) + "; to set one again: ")
+                    .command("tag " + ShellWord.of(parsed.name().value()) + ":VERSION " + tags.getFirst()));
         }
         output().done("removed " + removed + extent);
         output().result(Map.of("removed", removed));
@@ -92,7 +94,7 @@ public final class RmCommand extends Command {
         if (reference.contains(":"))
             throw CommandFailure.usage(
                     "--keep is for a whole artifact, not a version or tag",
-                    "name only " + Advice.quoted(artifact.name().value()));
+                    "name only " + ShellWord.of(artifact.name().value()));
         Pruning pruning = new Pruning(invocation(), artifact, newest);
         if (dryRun) pruning.preview();
         else pruning.run(this::requireConfirmation);

@@ -1,10 +1,11 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
@@ -53,6 +54,6 @@ public final class UntagCommand extends Command {
         if (hasSelector && tag == null && parsed.selector() instanceof Reference.Tag named) return named.name();
         throw CommandFailure.usage(
                 "expected an artifact and exactly one tag",
-                "fileswarm untag " + Advice.quoted(parsed.name() + ":" + (tag == null ? "TAG" : tag)));
+                Advice.ofCommand("untag " + ShellWord.of(parsed.name() + ":" + (tag == null ? "TAG" : tag))));
     }
 }

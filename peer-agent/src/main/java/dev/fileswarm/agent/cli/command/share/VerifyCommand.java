@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.ContentResolver;
@@ -123,6 +124,6 @@ public final class VerifyCommand extends Command {
                 "content-differs",
                 file + " does not match " + id,
                 why,
-                "download it again: fileswarm get " + id);
+                Advice.of("download it again: ").command("get " + id));
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
@@ -83,11 +84,11 @@ public final class WritersCommand extends Command {
         }
         if (action != null && peer == null) {
             throw CommandFailure.usage(
-                    "no peer given", "fileswarm writers " + ShellWord.of(given) + " " + action + " PEER");
+                    "no peer given", Advice.ofCommand("writers " + ShellWord.of(given) + " " + action + " PEER"));
         }
         if (newKey && action != Action.ADD) {
             throw CommandFailure.usage(
-                    "--new-key needs add", "fileswarm writers " + ShellWord.of(given) + " add NAME --new-key");
+                    "--new-key needs add", Advice.ofCommand("writers " + ShellWord.of(given) + " add NAME --new-key"));
         }
         PeerName owner = given.owner() == null ? member().requireName() : given.owner();
         Reference artifact = new Reference(owner, given.name(), Reference.Tag.LATEST);
@@ -119,7 +120,9 @@ public final class WritersCommand extends Command {
         output().done(registered + (change.changed() ? " is now" : " is already") + " a writer of " + artifact
                 + ", with the key " + fingerprint(change.writer()));
         if (isNew) output().note(artifact + " has no versions yet; the first push creates it");
-        output().line("on " + registered + ": fileswarm push PATH " + ShellWord.of(artifact));
+        output().line(Advice.of("on " + registered + ": ")
+                .commandForOthers("push PATH " + ShellWord.of(artifact))
+                .text());
         output().result(fields(artifact, change));
     }
 
@@ -137,8 +140,8 @@ public final class WritersCommand extends Command {
         output().note(label + " is now a writer of " + artifact + "; store this secret as " + WriterKey.VARIABLE
                 + ", because it is not shown again");
         output().line(key.secret());
-        output().note(
-                        "a job also needs FILESWARM_JOIN_LINK; ask the operator to run: fileswarm admin invite --ephemeral --uses unlimited --expires never");
+        output().note(Advice.of("a job also needs FILESWARM_JOIN_LINK; ask the operator to run: ")
+                .commandForOthers("admin invite --ephemeral --uses unlimited --expires never"));
         Map<String, Object> fields = fields(artifact, change);
         fields.put("secret", key.secret());
         output().result(fields);

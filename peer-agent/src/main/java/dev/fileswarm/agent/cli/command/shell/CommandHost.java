@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.shell;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.failure.ErrorPrinter;
@@ -71,7 +72,7 @@ final class CommandHost implements ShellHost {
 
     @Override
     public void refuse(String why) {
-        new ErrorPrinter(inside, shell.options(), List.of()).failure(CommandFailure.usage(why, null));
+        new ErrorPrinter(inside, shell.options(), List.of()).failure(CommandFailure.usage(why, Advice.NONE));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -33,7 +34,7 @@ final class ShellAgent implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("shell notices").unstarted(this::run);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private String lastWarning; // the thread's
+    private Advice lastWarning; // the thread's
     private boolean isWanted; // guarded by lock
     private boolean isStarter; // guarded by lock
     private boolean isStopped; // by somebody, here or elsewhere; guarded by lock
@@ -123,9 +124,9 @@ final class ShellAgent implements AutoCloseable {
                 } catch (ConnectException e) {
                     wasThere = false; // it is just ending
                 } catch (CommandFailure e) {
-                    warn(String.join("; ", e.sentences()));
+                    warn(e.inOneLine());
                 } catch (IOException | AgentException e) {
-                    if (!wasThere) warn(e.getMessage());
+                    if (!wasThere) warn(Advice.of(e.getMessage()));
                 }
                 if (wasThere) lastWarning = null;
                 pauseMillis = wasThere ? FIRST_PAUSE_MILLIS : Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
@@ -137,7 +138,7 @@ final class ShellAgent implements AutoCloseable {
     }
 
     /** Once, however often it is tried again. */
-    private void warn(String text) {
+    private void warn(Advice text) {
         if (!text.equals(lastWarning)) invocation.output().warn(text);
         lastWarning = text;
     }
@@ -203,7 +204,10 @@ final class ShellAgent implements AutoCloseable {
                     ? "a private link or another command is using it"
                     : Count.of(status.shares(), "file") + " shared, " + Count.of(status.downloads(), "download")
                             + " running";
-            invocation.output().note("the agent is still running (" + why + "); to stop it: fileswarm stop");
+            invocation
+                    .output()
+                    .note(Advice.of("the agent is still running (" + why + "); to stop it: ")
+                            .command("stop"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | AgentException e) {

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.download.DownloadTable;
 import dev.fileswarm.agent.cli.command.download.FetchLines;
-import dev.fileswarm.agent.cli.output.Advice;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.shell.ShellConsole;
 import dev.fileswarm.agent.service.AgentException;
@@ -125,7 +125,7 @@ final class ShellDownloads implements AutoCloseable {
             }
         } else if (download.problem() != null) {
             output.warn(download.name() + " failed: " + download.problem() + "; to retry: resume "
-                    + Advice.quoted(download.name()));
+                    + ShellWord.of(download.name()));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.shell;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.people.NoticeText;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.service.Notice;
@@ -22,8 +24,9 @@ final class ShellNotices {
 
     void show(NoticeEntry entry) {
         if (isOwnDeed(entry.notice())) return;
+        Advice told = NoticeText.lineOf(entry.notice(), output);
         // A second line of a message could look like anybody's.
-        String line = NoticeText.lineOf(entry.notice(), output);
+        String line = Printable.of(entry.notice().isTalk() ? told.text() : output.render(told));
         boolean isOld = entry.at().isBefore(Instant.now().minus(OLD));
         if (isOld) line = DAY_AND_TIME.format(entry.at().atZone(ZoneId.systemDefault())) + "  " + line;
         if (entry.notice().isTalk()) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentException;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Waits until every artifact of a subscription is live, and shows the progress meanwhile. */
 final class LiveWait {
@@ -24,7 +24,7 @@ final class LiveWait {
     private final SubscriptionsService subscriptions;
     private final Subscription subscription;
     private final Output output;
-    private @Nullable String lastReason;
+    private Advice lastReason = Advice.NONE;
 
     LiveWait(SubscriptionsService subscriptions, Subscription subscription, Output output) {
         this.subscriptions = subscriptions;
@@ -91,15 +91,16 @@ final class LiveWait {
                 "wait-timeout",
                 "timed out: " + status.artifact() + " is " + status.progress().state(),
                 status.progress().reason(),
-                "the subscription stays; see how it goes on: fileswarm subscriptions");
+                Advice.of("the subscription stays; see how it goes on: ").command("subscriptions"));
     }
 
     private void show(SubscriptionStatus status) {
         SubscriberProgress progress = status.progress();
-        String reason = progress.state() == State.STAGED && progress.reason() == null
-                ? "waiting for this machine's turn"
-                : progress.reason();
-        if (reason != null && !reason.equals(lastReason)) output.note(status.artifact() + ": " + reason);
+        Advice reason = progress.state() == State.STAGED && progress.reason() == null
+                ? Advice.of("waiting for this machine's turn")
+                : progress.explanation();
+        if (!reason.isEmpty() && !reason.equals(lastReason))
+            output.note(Advice.of(status.artifact() + ": ").and(reason));
         lastReason = reason;
         if (progress.state() == State.DOWNLOADING)
             output.progress(status.artifact(), progress.bytesDone(), progress.bytesTotal());

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.SubscriberProgress;
@@ -40,16 +41,16 @@ final class StatusRows {
     }
 
     /** The lines that explain a status below the table. */
-    static List<String> notes(SubscriptionStatus status) {
-        List<String> notes = new ArrayList<>();
+    static List<Advice> notes(SubscriptionStatus status) {
+        List<Advice> notes = new ArrayList<>();
         if (status.progress().reason() != null)
-            notes.add(status.artifact() + ": " + status.progress().reason());
+            notes.add(Advice.of(status.artifact() + ": ").and(status.progress().explanation()));
         for (SubscriptionStatus.Leftover left : status.leftovers())
-            notes.add(status.artifact() + ": kept " + left.folder() + " (" + Sizes.of(left.bytes()) + "): "
-                    + left.reason());
+            notes.add(Advice.of(status.artifact() + ": kept " + left.folder() + " (" + Sizes.of(left.bytes()) + "): "
+                    + left.reason()));
         for (Subscription hidden : status.hidden())
-            notes.add(status.subscription().reference() + " in config.toml hides the stored subscription to "
-                    + hidden.reference() + " in " + hidden.folder());
+            notes.add(Advice.of(status.subscription().reference() + " in config.toml hides the stored subscription to "
+                    + hidden.reference() + " in " + hidden.folder()));
         return notes;
     }
 

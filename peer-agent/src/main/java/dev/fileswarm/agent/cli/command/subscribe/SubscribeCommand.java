@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.WritesFolder;
 import dev.fileswarm.agent.cli.home.Tilde;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -100,8 +100,8 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         LiveWait wait = new LiveWait(subscriptions, subscription, output());
         List<SubscriptionStatus> statuses = waits ? wait.await(waitLimit) : wait.statuses();
         if (!waits && statuses.stream().allMatch(status -> status.wantedVersion() == null)) {
-            output().note(Objects.requireNonNullElse(
-                    statuses.getFirst().progress().reason(), "no version is known yet"));
+            Advice reason = statuses.getFirst().progress().explanation();
+            output().note(reason.isEmpty() ? Advice.of("no version is known yet") : reason);
         }
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("reference", subscription.reference());
@@ -122,7 +122,7 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     String.valueOf(e.getMessage()),
-                    "for example: fileswarm subscribe anna/model:stable --into /srv/model");
+                    Advice.of("for example: ").command("subscribe anna/model:stable --into /srv/model"));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.staging;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.SteadyFile;
@@ -86,6 +87,6 @@ final class KeptData {
                 StoreException.Kind.KEPT_FILE_DAMAGED,
                 path,
                 path + " has changed since the update examined it",
-                "repeat the command; if it fails again, add --force, which checks every file");
+                Advice.toRepeat("repeat the command; if it fails again, add --force, which checks every file"));
     }
 }

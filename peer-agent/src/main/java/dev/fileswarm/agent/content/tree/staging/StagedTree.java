@@ -3,6 +3,7 @@ package dev.fileswarm.agent.content.tree.staging;
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.store.Folders;
@@ -222,7 +223,7 @@ public final class StagedTree implements PartData {
                 StoreException.Kind.DISK_FAILED,
                 staging.path(),
                 "a file in " + staging.path() + " has changed since it was verified",
-                "repeat the command to fetch the changed part again");
+                Advice.toRepeat("repeat the command to fetch the changed part again"));
     }
 
     /** Call {@link #complete} first. */

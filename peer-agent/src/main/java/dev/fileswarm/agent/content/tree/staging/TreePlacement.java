@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.staging;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -41,7 +42,7 @@ final class TreePlacement {
                     StoreException.Kind.EXISTS,
                     target,
                     target + " appeared during the download, and is kept",
-                    "move it away and repeat the command, or repeat it with --force");
+                    Advice.toRepeat("move it away and repeat the command, or repeat it with --force"));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.tree.staging;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ProgressCounter;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -214,7 +215,7 @@ public final class UpdatePlan {
                         StoreException.Kind.EXISTS,
                         path,
                         path + " was changed during the download, so the update has not been applied",
-                        "repeat the command; the downloaded data is kept");
+                        Advice.toRepeat("repeat the command; the downloaded data is kept"));
             }
             if (status != null && step == Step.KEEP && pair.next() instanceof TreeEntry.File file) {
                 identities.put(file.number(), status.identity());

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.job;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
@@ -19,14 +20,17 @@ final class JobErrors {
 
     static AgentException notFound(String name) {
         return new AgentException(
-                ErrorCode.DOWNLOAD_NOT_FOUND, "no such download: \"" + name + "\"", "list them: fileswarm downloads");
+                ErrorCode.DOWNLOAD_NOT_FOUND,
+                "no such download: \"" + name + "\"",
+                Advice.of("list them: ").command("downloads"));
     }
 
     static AgentException targetInUse(FetchRequest request) {
         return new AgentException(
                 ErrorCode.DOWNLOAD_RUNNING,
                 request.fileName() + " is already being downloaded into " + request.folder(),
-                "choose another name (-o NAME), or see its progress: fileswarm downloads");
+                Advice.of("choose another name (-o NAME), or see its progress: ")
+                        .command("downloads"));
     }
 
     static AgentException stillRunning(FetchRequest request) {
@@ -43,14 +47,14 @@ final class JobErrors {
         return new AgentException(
                 ErrorCode.DOWNLOAD_FINISHED,
                 "the requested chunks of " + request.fileName() + " are already downloaded",
-                "download the rest: fileswarm resume FILE");
+                Advice.of("download the rest: ").command("resume FILE"));
     }
 
     static AgentException cancelled(FetchRequest request) {
         return new AgentException(
                 ErrorCode.CANCELLED,
                 "the download of " + request.fileName() + " was cancelled",
-                "run the same command again to restart it");
+                Advice.toRepeat("run the same command again to restart it"));
     }
 
     /** The idle timeout of a caller that joined the job of another caller has expired. */
@@ -58,8 +62,8 @@ final class JobErrors {
         return new AgentException(
                 ErrorCode.NO_SOURCE,
                 "gave up waiting for the running download, which receives no data (" + progress.waiting() + ")",
-                "see what it is waiting for: fileswarm why "
-                        + request.contentId().shortForm());
+                Advice.of("see what it is waiting for: ")
+                        .command("why " + request.contentId().shortForm()));
     }
 
     /** Combines the failures of a {@code resume} of several jobs; the first one decides the code. */

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -89,7 +90,7 @@ final class ContentQueue {
                     throw new AgentException(
                             ErrorCode.NO_SOURCE,
                             "gave up waiting: " + reason + ", and receives no data",
-                            "see what that download is waiting for: fileswarm why");
+                            Advice.of("see what that download is waiting for: ").command("why"));
                 }
                 job.queued(reason);
                 job.cancellable(listener)
@@ -118,7 +119,7 @@ final class ContentQueue {
                 throw new AgentException(
                         ErrorCode.CONTENT_BEING_FETCHED,
                         "the same content is already being downloaded as " + earlier.purpose.description(),
-                        "repeat the command when that has finished, or save the content to a file");
+                        Advice.toRepeat("repeat the command when that has finished, or save the content to a file"));
             }
         }
         Turn turn = new Turn(content, purpose);

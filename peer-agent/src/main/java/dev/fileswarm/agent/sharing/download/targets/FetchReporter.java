@@ -101,13 +101,16 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
 
     public static AgentEvent.Progress event(DownloadProgress progress) {
         return new AgentEvent.Progress(
-                progress.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                progress.receivedBytes(),
-                progress.wantedBytes(),
-                progress.bytesPerSecond(),
-                progress.secondsLeft().isPresent() ? progress.secondsLeft().getAsLong() : null,
-                shares(progress),
-                progress.waiting().isEmpty() ? null : progress.waiting());
+                        progress.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                        progress.receivedBytes(),
+                        progress.wantedBytes(),
+                        progress.bytesPerSecond(),
+                        progress.secondsLeft().isPresent()
+                                ? progress.secondsLeft().getAsLong()
+                                : null,
+                        shares(progress),
+                        progress.waiting().isEmpty() ? null : progress.waiting())
+                .withObstacle(progress.obstacle().isEmpty() ? null : progress.obstacle());
     }
 
     /** What each peer that is linked now has given. */

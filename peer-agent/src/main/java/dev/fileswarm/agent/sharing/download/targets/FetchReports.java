@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.BlockRun;
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
@@ -65,9 +66,9 @@ final class FetchReports {
             case OUTPUT_CLOSED -> ErrorCode.OUTPUT_CLOSED;
             case INTERNAL -> ErrorCode.INTERNAL;
         };
-        String advice = switch (failed.reason()) {
-            case NO_SOURCE -> "see who has it: fileswarm search-file NAME";
-            case DISK_FULL -> failed.advice() + (isKept ? "; the partial data is kept" : "");
+        Advice advice = switch (failed.reason()) {
+            case NO_SOURCE -> Advice.of("see who has it: ").command("search-file NAME");
+            case DISK_FULL -> failed.advice().and(isKept ? "; the partial data is kept" : "");
             default -> failed.advice();
         };
         return failed.reason() == FailureReason.KEPT_FILE_DAMAGED

@@ -38,8 +38,9 @@ final class MetadataPhase {
         return event -> {
             if (event instanceof AgentEvent.Imported) listener.on(event);
             if (event instanceof AgentEvent.Progress progress)
-                listener.on(new AgentEvent.Progress(
-                        state, 0, target.sizeBytes(), 0, null, List.of(), progress.waitingFor()));
+                listener.on(
+                        new AgentEvent.Progress(state, 0, target.sizeBytes(), 0, null, List.of(), progress.waitingFor())
+                                .withObstacle(progress.obstacle()));
         };
     }
 }

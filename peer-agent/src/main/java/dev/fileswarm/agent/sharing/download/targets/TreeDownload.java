@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeId;
@@ -73,7 +74,7 @@ record TreeDownload(ContentId body, TreeRequest tree, FetchOptions options, Tree
             throw new AgentException(
                     ErrorCode.FILE_NOT_FOUND,
                     "the patterns select nothing in " + tree.reference(),
-                    "fileswarm ls lists the files of an artifact");
+                    Advice.ofCommand("ls").and(" lists the files of an artifact"));
         }
         Optional<TreeEntry.Link> outside = tree.outsideLinks() ? Optional.empty() : index.firstOutsideLink();
         if (outside.isPresent()) {

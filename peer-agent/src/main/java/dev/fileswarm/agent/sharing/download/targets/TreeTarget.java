@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SafeFileName;
@@ -121,8 +122,9 @@ final class TreeTarget implements JobTarget {
         return new AgentException(
                 ErrorCode.NO_SOURCE,
                 String.valueOf(noSource.getMessage()),
-                "its publisher may be offline, or have overwritten a version that was pushed without --snapshot; see which are online: fileswarm versions "
-                        + download.tree().artifact());
+                Advice.of(
+                                "its publisher may be offline, or have overwritten a version that was pushed without --snapshot; see which are online: ")
+                        .command("versions " + download.tree().artifact()));
     }
 
     private static AgentEvent keptEdits(UpdatePlan.Sample edited) {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.tree.share;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -150,7 +151,9 @@ public final class TreePublisher {
 
     private static PushTarget parseTarget(String name) throws AgentException {
         return UserInput.parse(
-                () -> PushTarget.parse(name), ErrorCode.BAD_REFERENCE, "give another name: fileswarm push PATH NAME");
+                () -> PushTarget.parse(name),
+                ErrorCode.BAD_REFERENCE,
+                Advice.of("give another name: ").command("push PATH NAME"));
     }
 
     private static Path resolveSource(Path path) throws AgentException, IOException {

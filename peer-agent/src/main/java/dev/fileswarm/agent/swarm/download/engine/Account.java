@@ -51,7 +51,8 @@ final class Account {
                 secondsLeft(chunks.wantedBytes() - receivedBytes, rate),
                 tally.peers(nowNanos),
                 tally.duplicateBytes(),
-                waiting(state));
+                waiting(state),
+                obstacle(state));
     }
 
     /** @param links what each link shows */
@@ -125,6 +126,12 @@ final class Account {
             case WAITING_FOR_SOURCES -> sources.reaching().isEmpty() ? whyWaiting() : sources.reaching();
             case FETCHING_MANIFEST, TRANSFERRING, FINISHING, DONE, FAILED, CANCELLED -> "";
         };
+    }
+
+    private String obstacle(DownloadState state) {
+        return state == DownloadState.WAITING_FOR_SOURCES && sources.reaching().isEmpty()
+                ? whyGivenUp()
+                : waiting(state);
     }
 
     private String whyWaiting() {

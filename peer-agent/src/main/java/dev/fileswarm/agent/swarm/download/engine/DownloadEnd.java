@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
+import dev.fileswarm.agent.base.text.Advice;
 import java.nio.file.Path;
 
 /** How a download ended. */
@@ -19,9 +20,9 @@ public sealed interface DownloadEnd {
      * @param message what happened and why, for people
      * @param advice what the store advises; empty for other failures
      */
-    record Failed(FailureReason reason, String message, String advice) implements DownloadEnd {
+    record Failed(FailureReason reason, String message, Advice advice) implements DownloadEnd {
         public Failed(FailureReason reason, String message) {
-            this(reason, message, "");
+            this(reason, message, Advice.NONE);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param peers everyone that was linked in this download
  * @param duplicateBytes bytes that came twice
  * @param waiting why nothing comes, for people; empty while something does
+ * @param obstacle the same, without what the download does about it
  */
 public record DownloadProgress(
         DownloadState state,
@@ -26,4 +27,5 @@ public record DownloadProgress(
         OptionalLong secondsLeft,
         List<PeerProgress> peers,
         long duplicateBytes,
-        String waiting) {}
+        String waiting,
+        String obstacle) {}

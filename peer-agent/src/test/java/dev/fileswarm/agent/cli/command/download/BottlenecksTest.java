@@ -36,6 +36,7 @@ class BottlenecksTest {
     private static String explain(String kind, List<Integer> chunks, int count) {
         Bound bound = new Bound(kind, List.of("bob"), chunks, count, 1_000_000L, 2_000_000L, 50.0, 0.05, "a reason");
         return Bottlenecks.of(new WhyReport("a.iso", "/in", CONTENT.toString(), "running", 1, 2, 0, List.of(bound)))
-                .getFirst();
+                .getFirst()
+                .text();
     }
 }

@@ -147,7 +147,7 @@ class ServiceTest {
         assertThatThrownBy(userService()::install)
                 .isInstanceOfSatisfying(
                         CommandFailure.class,
-                        failure -> assertThat(failure.whatToTry()).startsWith("sudo loginctl enable-linger "));
+                        failure -> assertThat(failure.whatToTry().text()).startsWith("sudo loginctl enable-linger "));
         assertThat(userUnit().file()).doesNotExist();
     }
 
@@ -159,7 +159,7 @@ class ServiceTest {
         assertThatThrownBy(userService()::install)
                 .isInstanceOfSatisfying(
                         CommandFailure.class,
-                        failure -> assertThat(failure.whatToTry())
+                        failure -> assertThat(failure.whatToTry().text())
                                 .isEqualTo("journalctl --user-unit fileswarm-agent.service"));
     }
 

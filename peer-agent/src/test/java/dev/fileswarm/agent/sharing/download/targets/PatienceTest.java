@@ -33,6 +33,6 @@ class PatienceTest {
     }
 
     private static DownloadProgress at(DownloadState state, long receivedBytes) {
-        return new DownloadProgress(state, 0, receivedBytes, 9, 0, 1, 0, OptionalLong.empty(), List.of(), 0, "");
+        return new DownloadProgress(state, 0, receivedBytes, 9, 0, 1, 0, OptionalLong.empty(), List.of(), 0, "", "");
     }
 }

@@ -1,0 +1,100 @@
+package dev.fileswarm.agent.cli.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.EarlierWording;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands that a person is told to give. */
+class AdviceRendererTest {
+    @TempDir
+    Path folder;
+
+    private final GlobalOptions options = new GlobalOptions();
+
+    private String render(Advice advice) {
+        return new AdviceRenderer(new CommandLineRunner(folder).surroundings(), options).render(advice);
+    }
+
+    @Test
+    void text_that_looks_like_a_command_stays_text() {
+        options.home = Path.of("/h");
+
+        assertThat(render(Advice.of("kept fileswarm stop.txt; ").command("offer 'fileswarm stop.txt'")))
+                .isEqualTo("kept fileswarm stop.txt; fileswarm --home /h offer 'fileswarm stop.txt'");
+    }
+
+    @Test
+    void only_the_commands_for_the_reader_get_options() {
+        options.home = Path.of("/h");
+        Advice advice = Advice.of("there: ")
+                .commandForOthers("stop")
+                .and(Advice.of("; here: ").command("peer"));
+
+        assertThat(render(advice)).isEqualTo("there: fileswarm stop; here: fileswarm --home /h peer");
+    }
+
+    @Test
+    void the_commands_of_an_earlier_release_are_recognized_by_their_wording() {
+        options.home = Path.of("/h");
+
+        assertThat(render(EarlierWording.advice("fileswarm --as bob who; or ask anna to run: fileswarm stop")))
+                .isEqualTo("fileswarm --home /h --as bob who; or ask anna to run: fileswarm stop");
+    }
+
+    @Test
+    void a_command_that_is_no_longer_in_a_stored_text_is_ignored() {
+        options.home = Path.of("/h");
+
+        assertThat(render(new Advice(
+                        Advice.Kind.GENERAL, "edited", Advice.ofCommand("stop").commands())))
+                .isEqualTo("edited");
+    }
+
+    @Test
+    void a_command_is_for_the_home_that_this_one_was_for() {
+        options.home = Path.of("/tmp/anna lee");
+        options.as = "bob";
+
+        assertThat(render(Advice.of("\"").command("stop").and("\" ends it")))
+                .isEqualTo("\"fileswarm --home '/tmp/anna lee' --as bob stop\" ends it");
+    }
+
+    @Test
+    void another_identity_that_is_named_is_one_of_the_home_that_this_one_was_for() {
+        options.home = Path.of("/tmp/anna");
+        options.as = "bob";
+
+        assertThat(render(Advice.NONE.commandAs("carl", "register carl")))
+                .isEqualTo("fileswarm --home /tmp/anna --as carl register carl");
+    }
+
+    @Test
+    void what_takes_no_home_and_what_is_no_command_stays_as_it_is() {
+        options.home = Path.of("/tmp/anna");
+
+        for (String text : List.of(
+                "fileswarm help get",
+                "fileswarm tracker starts one",
+                "the fileswarm that runs",
+                "/opt/fileswarm stop")) {
+            assertThat(render(EarlierWording.advice(text))).isEqualTo(text);
+        }
+        assertThat(new AdviceRenderer(new CommandLineRunner(folder).surroundings(), options).renderIfAny(Advice.NONE))
+                .isNull();
+    }
+
+    @Test
+    void a_secret_that_was_given_with_a_tracker_is_not_repeated() {
+        options.tracker = "https://a:1#PIN.SECRET,https://b:2#PIN.SECRET";
+
+        assertThat(render(Advice.ofCommand("list")))
+                .isEqualTo("fileswarm --tracker 'https://a:1#PIN,https://b:2#PIN' list");
+    }
+}
