@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.Mutations;
 import dev.fileswarm.agent.base.model.ContentId;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JavaType;
 
 /** Whatever a tracker, or something that passes for one, answers: it is read, or refused as an exception of the tracker's. */
+@Tag("slow")
 class AnswerFuzzTest {
     private static final int INPUTS = 1_500;
     private static final TrackerAddress FROM = TrackerAddress.DEFAULT;

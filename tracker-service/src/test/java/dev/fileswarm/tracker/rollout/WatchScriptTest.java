@@ -9,11 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script for CI jobs in docs/reference/rest-api.md. */
+@Tag("slow")
 class WatchScriptTest extends RolloutFixture {
     private static final String FIRST_WORD = "artifact=ann/model";
 

@@ -13,11 +13,13 @@ import dev.fileswarm.agent.service.FetchTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Downloads onto file systems that lack something. */
 @Timeout(60)
+@Tag("slow")
 class DownloadVolumesTest extends ProviderAndAgent {
     private FetchRequest request(Path target, List<Integer> chunks) {
         FetchTarget destination = new FetchTarget(

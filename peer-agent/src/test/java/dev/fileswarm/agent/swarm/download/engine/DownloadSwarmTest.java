@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Whole swarms in virtual time: the real selection and download code, scripted peers, seeded. */
+@Tag("slow")
 class DownloadSwarmTest {
     private static final long MIB = VirtualSwarm.MIB;
 
