@@ -76,6 +76,8 @@
         <!-- Prints only failures and totals; false adds stack traces and a line for each class. Logs are in target/*-reports. -->
         <test.quiet>true</test.quiet>
         <test.compiler.options/>
+        <!-- Java takes the encoding of file names from the locale. The launcher also ensures UTF-8. -->
+        <test.locale>C.UTF-8</test.locale>
         <!-- For the JVMs of tests, which spend much of their life loading classes. CI's run of the archive verifies bytecode. -->
         <test.startup.options>-XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.startup.options>
         <!-- A container of it is what the store's tests run on under -Pmongodb. -->
@@ -259,6 +261,9 @@
                             <disable>${test.quiet}</disable>
                         </statelessTestsetInfoReporter>
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
+                        <environmentVariables>
+                            <LC_ALL>${test.locale}</LC_ALL>
+                        </environmentVariables>
                         <systemPropertyVariables>
                             <fileswarm.test.long>${test.long}</fileswarm.test.long>
                         </systemPropertyVariables>
@@ -275,6 +280,9 @@
                             <disable>${test.quiet}</disable>
                         </statelessTestsetInfoReporter>
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
+                        <environmentVariables>
+                            <LC_ALL>${test.locale}</LC_ALL>
+                        </environmentVariables>
                     </configuration>
                 </plugin>
                 <plugin>
