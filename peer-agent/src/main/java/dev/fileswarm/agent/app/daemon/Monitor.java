@@ -108,7 +108,7 @@ record Monitor(
 
     @Override
     public ChunkSet heldChunks(ContentId content) {
-        return library.held(content);
+        return library.heldInAnyScope(content);
     }
 
     @Override

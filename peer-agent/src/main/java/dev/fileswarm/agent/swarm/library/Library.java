@@ -107,7 +107,7 @@ public final class Library {
     }
 
     /** Returns the chunks that all holds have together. */
-    public ChunkSet held(ContentId content) {
+    public ChunkSet heldInAnyScope(ContentId content) {
         return chunksOf(content, combine(content, _ -> true));
     }
 
@@ -140,7 +140,7 @@ public final class Library {
     /** Announces which chunks of a content are held. An empty content is announced only as a file. */
     public void announce(ContentId content) {
         synchronized (announcing) {
-            ChunkSet held = held(content);
+            ChunkSet held = heldInAnyScope(content);
             if (!held.isEmpty()
                     || holds(content, Scope.PUBLIC).stream().anyMatch(hold -> hold.reason() == Hold.Reason.FILE))
                 announcements.held(content, held);
@@ -152,7 +152,7 @@ public final class Library {
     /** Announces how far a download is, together with the other holds of its content. */
     public void announceProgress(ContentId content, ChunkSet downloaded) {
         ChunkSet held = downloaded.copy();
-        held.addAll(held(content));
+        held.addAll(heldInAnyScope(content));
         announcements.progressed(content, held);
     }
 
