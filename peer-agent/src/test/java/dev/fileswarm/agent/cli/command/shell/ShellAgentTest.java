@@ -45,7 +45,8 @@ class ShellAgentTest {
         elsewhere = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
         elsewhere.run("register", "anna");
         PrintStream terminal = new PrintStream(shown, true, StandardCharsets.UTF_8);
-        Surroundings surroundings = elsewhere.surroundings().with(terminal, terminal, null);
+        Surroundings outside = elsewhere.surroundings();
+        Surroundings surroundings = outside.with(terminal, terminal, outside.answers());
         invocation = new Invocation(surroundings, new GlobalOptions());
         shell = new ShellAgent(invocation, _ -> {});
         shell.start();
