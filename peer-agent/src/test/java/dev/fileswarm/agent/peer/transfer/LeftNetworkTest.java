@@ -62,8 +62,9 @@ class LeftNetworkTest {
     }
 
     private boolean look() {
+        boolean answer = isAddressOurs; // a test changes it as soon as the look is counted
         looks.incrementAndGet();
-        return isAddressOurs;
+        return answer;
     }
 
     private void connect() throws Exception {
