@@ -1,7 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -26,7 +26,7 @@ class LargeFileTest {
     @Test
     void a_file_of_several_gibibytes_goes_through_agents_that_stay_small() throws IOException {
         Path file = folder.resolve("large.bin");
-        makeLarge(file);
+        makeLarge(file, 64 << 10);
         Path into = Files.createDirectory(folder.resolve("into"));
         try (Network network = Network.start(folder)) {
             Running anna = network.peerProcess("anna");
@@ -48,9 +48,11 @@ class LargeFileTest {
 
     @Test
     void an_agent_without_instructions_for_sha_soon_hashes_several_blocks_at_a_time() throws IOException {
-        assumeFalse(Files.readString(Path.of("/proc/cpuinfo")).contains("sha_ni"), "this processor has them");
+        String processors = Files.readString(Path.of("/proc/cpuinfo"));
+        assumeTrue(
+                processors.contains(" avx2") && !processors.contains("sha_ni"), "needs AVX2 and no SHA instructions");
         Path file = folder.resolve("large.bin");
-        makeLarge(file);
+        makeLarge(file, 1 << 20); // holes are not hashed, so the command would end too soon
 
         Fileswarm.Result result = Fileswarm.at(folder.resolve("home"))
                 .with("FILESWARM_JAVA_OPTS", "-Dfileswarm.log.level=INFO")
@@ -61,10 +63,10 @@ class LargeFileTest {
         assertThat(result.err()).contains("blocks at a time");
     }
 
-    /** Mostly holes, so that it is made at once; random bytes in every chunk, so that no two chunks are alike. */
-    private static void makeLarge(Path file) throws IOException {
+    /** Random bytes in every chunk, so that no two chunks are alike. The rest is holes. */
+    private static void makeLarge(Path file, int bytesPerMebibyte) throws IOException {
         Random random = new Random(8);
-        byte[] bytes = new byte[64 * 1024];
+        byte[] bytes = new byte[bytesPerMebibyte];
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.setLength(SIZE);
             for (long offset = 0; offset < SIZE; offset += 1 << 20) {
