@@ -47,6 +47,10 @@ public final class ContractViolations {
         add("request " + describe(request), contract.requestViolations(convert(request)));
     }
 
+    boolean lacksToken(RecordedRequest request) {
+        return contract.lacksToken(convert(request));
+    }
+
     void checkAnswer(RecordedRequest request, MockResponse response) {
         if (response.getOnResponseStart() != null) return; // the connection stalls or breaks instead
         TrackerContract.Answer answer =

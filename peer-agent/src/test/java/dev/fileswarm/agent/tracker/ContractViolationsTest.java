@@ -43,6 +43,14 @@ class ContractViolationsTest {
     }
 
     @Test
+    void a_request_without_its_token_is_refused_even_if_an_interception_accepts_it() throws IOException {
+        assertThat(get("assignments")).isEqualTo(401);
+
+        tracker.intercept(request -> FakeTracker.json(200, "application/json", Map.of()));
+        assertThat(get("assignments")).isEqualTo(401);
+    }
+
+    @Test
     void a_crash_of_the_fake_is_reported() throws IOException {
         assertThat(get("peers?after=x")).isEqualTo(500);
 

@@ -253,6 +253,11 @@ public final class FakeTracker implements AutoCloseable {
         requests.add(request.getMethod() + " " + url.encodedPath());
         if (checksRequests) violations.checkRequest(request);
         MockResponse instead = interception.apply(request);
+        // An agent that is signing in or out can send any request without a token.
+        boolean wouldAccept = instead == null
+                || (checksInterception && instead.getCode() < 300 && instead.getOnResponseStart() == null);
+        if (wouldAccept && violations.lacksToken(request))
+            instead = problem(401, "not-signed-in", "not-signed-in it is");
         MockResponse response = instead == null ? respond(request) : instead;
         if (instead == null || checksInterception) violations.checkAnswer(request, response);
         return response;

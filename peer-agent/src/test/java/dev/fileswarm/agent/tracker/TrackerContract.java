@@ -67,17 +67,21 @@ final class TrackerContract {
         return found;
     }
 
+    /** Whether the request has no token although its operation needs one. */
+    boolean lacksToken(Request request) {
+        return request.headers().get("Authorization") == null
+                && operationOf(request)
+                        .filter(operation -> needsToken(operation.node()))
+                        .isPresent();
+    }
+
     /** Empty for a request that matches no operation, which is the request's violation. */
     List<String> answerViolations(Request request, Answer answer) {
         Optional<JsonNode> operation = operationOf(request).map(Operation::node);
         if (operation.isEmpty()) return List.of();
         JsonNode response = operation.get().at("/responses/" + answer.status());
         if (response.isMissingNode()) return List.of("the operation has no such status");
-        if (answer.status() < 300
-                && needsToken(operation.get())
-                && request.headers().get("Authorization") == null) {
-            return List.of("the operation needs a token");
-        }
+        if (answer.status() < 300 && lacksToken(request)) return List.of("the operation needs a token");
         List<String> found = bodyViolations(response.path("content"), answer.headers(), answer.body());
         return found.isEmpty() && answer.status() >= 400 ? problemViolations(response, answer) : found;
     }
