@@ -49,7 +49,7 @@ final class HookLog {
         if (file.toFile().length() > MAX_BYTES) Files.write(file, new byte[0]);
     }
 
-    /** The last lines of this run, whole. A first line of "..." stands for earlier ones. */
+    /** The last lines of this run, whole and with secrets masked. A first line of "..." stands for earlier ones. */
     String tail() throws IOException {
         if (isDiscarded) return "(its output was discarded, because the disk is full or cannot be written)";
         if (!Files.exists(file)) return "";
@@ -57,7 +57,10 @@ final class HookLog {
         long first = start > sizeBytes ? 0 : start; // the file has been emptied meanwhile
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(Math.max(first, sizeBytes - TAIL_BYTES));
-            return lastLines(new String(in.readNBytes(TAIL_BYTES), StandardCharsets.UTF_8));
+            String output = new SecretMask(System.getenv())
+                    .apply(new String(in.readNBytes(TAIL_BYTES), StandardCharsets.UTF_8));
+            // A word that was cut may be the rest of a secret.
+            return lastLines(sizeBytes - first > TAIL_BYTES ? output.replaceFirst("^\\S+", "...") : output);
         }
     }
 

@@ -42,6 +42,15 @@ class HookLogTest {
     }
 
     @Test
+    void a_cut_leaves_no_part_of_a_secret() throws IOException {
+        String token = "hf_" + "Z".repeat(34);
+
+        assertThat(tailOf("+ login " + token)).isEqualTo("+ login ***");
+        assertThat(tailOf("x".repeat(890) + " " + token)).doesNotContain("Z");
+        assertThat(tailOf(token + " " + "x".repeat((64 << 10) - 30))).doesNotContain("Z");
+    }
+
+    @Test
     void earlier_runs_are_left_out() throws IOException {
         assertThat(tailOf("one\ntwo\n")).isEqualTo("one\ntwo");
         assertThat(tailOf("")).isEmpty();
