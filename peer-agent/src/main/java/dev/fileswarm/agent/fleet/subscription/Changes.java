@@ -6,7 +6,7 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import java.util.List;
 
 /**
- * How the folder of a version differs from the version, in index order. Added files do not count.
+ * How the folder of a version differs from the version, in index order. Added files and recompiled bytecode do not count.
  *
  * @param edited the entries in whose place there is something else, which is the user's
  */

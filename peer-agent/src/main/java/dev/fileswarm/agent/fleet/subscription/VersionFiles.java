@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -17,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the files of a downloaded version with its index, and works on the unchanged ones. Follows no symbolic link. */
@@ -102,7 +104,7 @@ final class VersionFiles implements AutoCloseable {
                                 .orElse(null));
     }
 
-    /** Deletes the unchanged entries. Files that were added or edited stay, with the folders above them. */
+    /** Deletes the unchanged entries and Python's caches. Files that were added or edited stay, with the folders above them. */
     void delete() throws IOException, InterruptedException {
         Deque<Path> folders = new ArrayDeque<>();
         try (Modes.Unlocked unlocked = new Modes.Unlocked()) {
@@ -111,8 +113,17 @@ final class VersionFiles implements AutoCloseable {
                 if (entry instanceof TreeEntry.Folder) folders.push(path);
                 else Files.delete(path);
             });
-            for (Path folder : folders) deleteIfEmpty(folder);
+            for (Path folder : folders) {
+                deleteCaches(folder, unlocked);
+                deleteIfEmpty(folder);
+            }
+            deleteCaches(index.isSingleFile() ? Objects.requireNonNull(root.getParent()) : root, unlocked);
         }
+    }
+
+    private static void deleteCaches(Path folder, Modes.Unlocked unlocked) throws IOException {
+        unlocked.parentOf(folder.resolve(Bytecode.FOLDER));
+        Bytecode.deleteIn(folder);
     }
 
     /** Returns whether the folder is gone. */
@@ -151,7 +162,8 @@ final class VersionFiles implements AutoCloseable {
                     && TreePaths.isBelow(entry.path(), edited.getLast().path())) return null;
             FileStatus status = known == null ? FileStatus.ifExists(locate(entry)) : known;
             if (status != null && isIntact(entry, status)) return status;
-            (status == null ? changes.missing() : edited).add(entry);
+            boolean isRecompiled = status != null && status.kind() == FileStatus.Kind.FILE && Bytecode.isCache(entry);
+            if (!isRecompiled) (status == null ? changes.missing() : edited).add(entry);
             return null;
         }
     }

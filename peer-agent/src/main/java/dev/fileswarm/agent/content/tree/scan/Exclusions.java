@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.GlobList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,9 +49,11 @@ final class Exclusions {
         for (Rule rule : rules) {
             GlobList.Match match = rule.patterns().match(names.subList(rule.depth(), names.size()), isFolder);
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());
-            if (match == GlobList.Match.NEGATED) break;
+            if (match == GlobList.Match.NEGATED) return Optional.empty();
         }
-        return Optional.empty();
+        return names.contains(Bytecode.FOLDER) && Bytecode.isStaleElsewhere(location)
+                ? Optional.of(LeftOutReason.BYTECODE)
+                : Optional.empty();
     }
 
     private static GlobList read(Path file) throws ScanException {

@@ -6,7 +6,8 @@ public enum LeftOutReason {
     OWN_FILE("Fileswarm's own files"),
     EXCLUDED("matched by --exclude"),
     IGNORED("matched by .fileswarmignore"),
-    SPECIAL_FILE("sockets, devices and pipes");
+    SPECIAL_FILE("sockets, devices and pipes"),
+    BYTECODE("Python bytecode that receivers would compile again");
 
     private final String description;
 

@@ -38,6 +38,10 @@ final class TargetEntry {
         return recorded;
     }
 
+    boolean isFile() {
+        return status.kind() == FileStatus.Kind.FILE;
+    }
+
     boolean isFolder() {
         return status.kind() == FileStatus.Kind.FOLDER;
     }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlanner.Step;
@@ -66,6 +67,7 @@ final class TreePlacement {
             else Files.deleteIfExists(path);
         });
         for (Path folder : folders) {
+            Bytecode.deleteIn(folder); // Python would still import a folder that stays, as an empty package
             if (isEmpty(folder)) Files.delete(folder);
         }
     }
@@ -79,7 +81,10 @@ final class TreePlacement {
             if (umask != null) umask.applyToFolder(path);
             return;
         }
-        if (isFolder(path)) Files.delete(path); // fails unless it is empty
+        if (isFolder(path)) {
+            Bytecode.deleteIn(path);
+            Files.delete(path); // fails unless it is empty
+        }
         if (entry instanceof TreeEntry.File file)
             Permissions.replaceKeeping(secondName(staged, scratch), path, file.isExecutable());
         else Placement.replacing(staged, path);

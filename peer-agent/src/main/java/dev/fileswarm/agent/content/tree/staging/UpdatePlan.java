@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ProgressCounter;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -120,7 +121,7 @@ public final class UpdatePlan {
             steps.add(step);
             if (pair.next() instanceof TreeEntry.File file) {
                 if (found != null && step == Step.KEEP) kept.add(file, found.recorded());
-                if (step == Step.LEAVE) edited.set(file.number());
+                if (step == Step.LEAVE || step == Step.RECOMPILED) edited.set(file.number());
                 if (found != null && step == Step.WRITE && pair.former() == null && found.hasContentOf(file))
                     equalAddedFiles.add(path);
                 progress.add(file.sizeBytes());
@@ -167,6 +168,11 @@ public final class UpdatePlan {
         return !steps.contains(Step.WRITE) && !steps.contains(Step.REMOVE);
     }
 
+    /** Whether the target will still differ from the version. */
+    public boolean leavesDifferences() {
+        return steps.contains(Step.LEAVE) || steps.contains(Step.RECOMPILED);
+    }
+
     /** The files and links that stay as the user has changed them. */
     public Sample edited() throws IOException {
         return sample(Step.LEAVE);
@@ -209,7 +215,8 @@ public final class UpdatePlan {
             Step step = steps.get(position);
             Path path = locate(pair);
             FileStatus status = walk.statusOf(pair, path);
-            boolean mayChange = step == Step.LEAVE || (force && step != Step.KEEP && !hasFolder(pair));
+            boolean isExpendable = force || Bytecode.isCache(pair.any());
+            boolean mayChange = step == Step.LEAVE || (isExpendable && step != Step.KEEP && !hasFolder(pair));
             if (stampOf(status) != stamps[position++] && !mayChange) {
                 throw new StoreException(
                         StoreException.Kind.EXISTS,

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.tree.staging;
 
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -21,6 +22,8 @@ final class UpdatePlanner {
         KEEP,
         /** The user has changed what both versions have in common. */
         LEAVE,
+        /** Python has replaced a cache that both versions have in common. */
+        RECOMPILED,
         WRITE,
         REMOVE,
         /** Writing or removing would lose the user's data. */
@@ -46,13 +49,18 @@ final class UpdatePlanner {
         if (found.isFolder() && !(next instanceof TreeEntry.Folder)) return decideOverFolder(pair, path);
         if (found.hasContentOf(next)) return decideEqual(pair, next, found);
         if (force || found.hasContentOf(pair.former())) return Step.WRITE;
-        boolean isUsersEdit = former != null && former.isAccurate().test(next);
-        return isUsersEdit && pair.isUnchanged() && !(next instanceof TreeEntry.Folder) ? Step.LEAVE : Step.CONFLICT;
+        boolean canStay = former != null && former.isAccurate().test(next) && pair.isUnchanged();
+        if (isCache(pair, found)) return canStay ? Step.RECOMPILED : Step.WRITE;
+        return canStay && !(next instanceof TreeEntry.Folder) ? Step.LEAVE : Step.CONFLICT;
+    }
+
+    private static boolean isCache(EntryPair pair, TargetEntry found) {
+        return found.isFile() && Bytecode.isCache(pair.any());
     }
 
     private Step decideDropped(EntryPair pair, TargetEntry found) throws IOException, InterruptedException {
         if (found.isFolder() != pair.former() instanceof TreeEntry.Folder) return Step.NONE;
-        return force || found.hasContentOf(pair.former()) ? Step.REMOVE : Step.CONFLICT;
+        return force || isCache(pair, found) || found.hasContentOf(pair.former()) ? Step.REMOVE : Step.CONFLICT;
     }
 
     private Step decideEqual(EntryPair pair, TreeEntry next, TargetEntry found) {
@@ -65,7 +73,7 @@ final class UpdatePlanner {
     /** A folder makes room for a file or a link only if the update empties it. */
     private Step decideOverFolder(EntryPair pair, Path folder) throws IOException {
         try (Stream<Path> below = Files.walk(folder)) {
-            if (!below.skip(1).allMatch(this::isOfFormerVersion)) {
+            if (!below.skip(1).allMatch(path -> isOfFormerVersion(path) || Bytecode.isCacheOrFolder(path))) {
                 throw new StoreException(
                         StoreException.Kind.EXISTS,
                         folder,

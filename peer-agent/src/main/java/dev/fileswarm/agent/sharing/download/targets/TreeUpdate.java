@@ -93,7 +93,7 @@ final class TreeUpdate implements AutoCloseable {
             plan = UpdatePlan.make(index, download.filter(), target, before, force, progress);
             boolean isRecorded = former != null
                     && former.record().tree().equals(download.tree().id());
-            isUpToDate = plan.changesNothing() && (isRecorded || plan.edited().count() == 0);
+            isUpToDate = plan.changesNothing() && (isRecorded || !plan.leavesDifferences());
         } else {
             ExistingTarget.requireNoFolder(target);
         }
