@@ -43,7 +43,7 @@ public final class HeldTrees {
 
     /** The copy that was downloaded to a path, if its record meets a condition. */
     public Optional<LeasedCopy> downloadedTo(Path target, Predicate<TreeCopy> condition) throws IOException {
-        return trees.downloadsAt(target.toRealPath()).stream()
+        return trees.downloadsAt(target.toRealPath(), condition).stream()
                 .filter(tree -> condition.test(tree.copy()))
                 .max(Comparator.comparingInt(tree -> tree.copy().chunks().size()))
                 .flatMap(HeldTrees::lease);
@@ -103,7 +103,8 @@ public final class HeldTrees {
     private static boolean overlap(Path path, Path root) throws IOException {
         if (!Files.exists(path) || !Files.exists(root)) return false;
         Path real = path.toRealPath();
-        return real.startsWith(root) || root.startsWith(real);
+        Path realRoot = root.toRealPath();
+        return real.startsWith(realRoot) || realRoot.startsWith(real);
     }
 
     private static Optional<LeasedCopy> lease(SharedTree tree) {

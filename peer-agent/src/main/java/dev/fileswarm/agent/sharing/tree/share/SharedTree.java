@@ -101,6 +101,21 @@ final class SharedTree implements ContentSource {
         return root;
     }
 
+    /** Where the files are after any links, which may have taken the place of a folder that was moved. */
+    Path realRoot() {
+        return realPathOf(root);
+    }
+
+    /** Resolves the part of the path that exists. */
+    private static Path realPathOf(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            Path parent = path.getParent();
+            return parent == null ? path : realPathOf(parent).resolve(path.getFileName());
+        }
+    }
+
     /** The index, and the cut list if this copy has it. */
     List<MetadataSource> metadata() {
         return metadata;

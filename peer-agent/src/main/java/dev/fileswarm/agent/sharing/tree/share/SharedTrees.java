@@ -88,10 +88,14 @@ public final class SharedTrees implements AutoCloseable {
     /** Stores and serves a copy whose folder is complete, in place of the copies that it makes obsolete. */
     void add(TreeCopy copy, CopyFolder copyFolder) throws IOException {
         copyFolder.sync();
+        List<SharedTree> moved = movedTo(
+                Path.of(copy.path()),
+                other -> other.artifact().equals(copy.artifact()) && copy.replacesInSamePlace(other));
         List<SharedTree> obsolete;
         synchronized (this) {
-            obsolete =
-                    served.stream().filter(other -> copy.replaces(other.copy())).toList();
+            obsolete = served.stream()
+                    .filter(other -> copy.replaces(other.copy()) || moved.contains(other))
+                    .toList();
             copyFolder.save(copy);
             SharedTree tree = new SharedTree(copy, copyFolder, this::heldChanged);
             tree.postponeFirstCheck();
@@ -117,11 +121,24 @@ public final class SharedTrees implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the copies that were downloaded to a path. */
-    List<SharedTree> downloadsAt(Path path) {
+    /**
+     * Returns the copies that were downloaded to a real path. If it has no record of its own, returns those that were moved there.
+     *
+     * @param mayHaveMoved limits the paths that are resolved, since any may be on a network folder that does not answer
+     */
+    List<SharedTree> downloadsAt(Path path, Predicate<TreeCopy> mayHaveMoved) {
+        List<SharedTree> recorded = served.stream()
+                .filter(tree -> tree.copy().path().equals(path.toString()))
+                .toList();
+        return (recorded.isEmpty() ? movedTo(path, mayHaveMoved) : recorded)
+                .stream()
+                        .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED)
+                        .toList();
+    }
+
+    private List<SharedTree> movedTo(Path path, Predicate<TreeCopy> candidates) {
         return served.stream()
-                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED
-                        && tree.root().equals(path))
+                .filter(tree -> candidates.test(tree.copy()) && tree.realRoot().equals(path))
                 .toList();
     }
 
@@ -135,7 +152,8 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Forgets the copies that were downloaded to a path. */
     void forgetDownloadsAt(Path path) {
-        downloadsAt(path).forEach(this::remove);
+        downloadsAt(path, copy -> Path.of(copy.path()).endsWith(path.getFileName()))
+                .forEach(this::remove);
     }
 
     /** Whether a word of {@code withdraw} names a copy. */

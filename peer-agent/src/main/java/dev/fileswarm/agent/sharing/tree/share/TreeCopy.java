@@ -120,7 +120,11 @@ public record TreeCopy(
 
     /** Whether adding this copy makes the other one obsolete. Snapshots of earlier versions stay. */
     boolean replaces(TreeCopy other) {
-        if (!path.equals(other.path)) return false;
+        return path.equals(other.path) && replacesInSamePlace(other);
+    }
+
+    /** Like {@link #replaces}, for a copy whose path is known to lead to the same files. */
+    boolean replacesInSamePlace(TreeCopy other) {
         if (origin == Origin.DOWNLOADED) {
             boolean isWhole = include.isEmpty() && exclude.isEmpty();
             boolean isSamePart = include.equals(other.include) && exclude.equals(other.exclude);
