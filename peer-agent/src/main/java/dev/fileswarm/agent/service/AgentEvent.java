@@ -16,7 +16,8 @@ import java.util.List;
     @JsonSubTypes.Type(value = AgentEvent.Refused.class, name = "refused"),
     @JsonSubTypes.Type(value = AgentEvent.Progress.class, name = "progress"),
     @JsonSubTypes.Type(value = AgentEvent.Imported.class, name = "imported"),
-    @JsonSubTypes.Type(value = AgentEvent.Note.class, name = "note")
+    @JsonSubTypes.Type(value = AgentEvent.Note.class, name = "note"),
+    @JsonSubTypes.Type(value = AgentEvent.Warning.class, name = "warning")
 })
 public sealed interface AgentEvent {
     /** A file is being read for its content id. */
@@ -92,4 +93,7 @@ public sealed interface AgentEvent {
 
     /** Something worth a line: a peer that was lost, blamed or found. */
     record Note(String text) implements AgentEvent {}
+
+    /** One of the {@link PushWarnings}, sent before anything is published. */
+    record Warning(String text) implements AgentEvent {}
 }

@@ -43,6 +43,8 @@ public enum ErrorCode {
     BROKEN_LINK("broken-link", Kind.FAILED),
     /** A push would remove all files or all bytes of its tag's version. */
     EMPTY_PUSH("empty-push", Kind.FAILED),
+    /** A strict push has a warning. */
+    UNSAFE_PUSH("unsafe-push", Kind.FAILED),
     TREE_TOO_LARGE("tree-too-large", Kind.FAILED),
 
     BAD_HUB_SETTING("bad-hub-setting", Kind.USAGE),

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param attributes signed with the version; an existing version is reused only if it has them all
  * @param move whether the folder itself becomes the snapshot, which saves a copy
  * @param allowEmpty whether a source without data may replace a version that has some
+ * @param strict whether one of the {@link PushWarnings} fails the push
  */
 @NullMarked
 public record PushRequest(
@@ -30,7 +31,8 @@ public record PushRequest(
         Map<String, String> attributes,
         boolean move,
         Strategy strategy,
-        boolean allowEmpty) {
+        boolean allowEmpty,
+        boolean strict) {
     public PushRequest {
         if (path == null || name == null || message == null || links == null) {
             throw new IllegalArgumentException("a path, a name, a message and a link policy are needed");
@@ -63,7 +65,8 @@ public record PushRequest(
                 attributes,
                 move,
                 Strategy.NONE,
-                /* allowEmpty= */ false);
+                /* allowEmpty= */ false,
+                /* strict= */ false);
     }
 
     /** A push without attributes that leaves the path where it is. */

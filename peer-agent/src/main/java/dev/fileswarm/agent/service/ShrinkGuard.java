@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.SignedVersion;
@@ -67,9 +68,10 @@ public final class ShrinkGuard {
                             + Count.of(current.files(), "file") + ") on every receiver",
                     "check the path, the exclusions and that the disk is mounted; to push it anyway, add --allow-empty");
         }
-        if (2L * scan.fileCount() < current.files()) return shrank("files", scan.fileCount(), current.files(), former);
+        if (2L * scan.fileCount() < current.files())
+            return shrank("files", Long.toString(scan.fileCount()), Long.toString(current.files()), former);
         if (2 * scan.totalFileBytes() < current.size())
-            return shrank("bytes", scan.totalFileBytes(), current.size(), former);
+            return shrank("bytes", PlainFiles.size(scan.totalFileBytes()), PlainFiles.size(current.size()), former);
         return null;
     }
 
@@ -96,7 +98,7 @@ public final class ShrinkGuard {
                 + (scan.leftOut().isEmpty() ? "" : " apart from those left out");
     }
 
-    private static String shrank(String unit, long now, long before, String former) {
+    private static String shrank(String unit, String now, String before, String former) {
         return "most " + unit + " are gone: " + former + " has " + before + ", and this version has " + now
                 + "; receivers delete what a version lacks";
     }

@@ -25,7 +25,7 @@ public final class AgentReporter implements AgentListener {
 
     @Override
     public void on(AgentEvent event) {
-        if (output.isJson() && !(event instanceof AgentEvent.Imported))
+        if (output.isJson() && !(event instanceof AgentEvent.Imported || event instanceof AgentEvent.Warning))
             output.event(typeOf(event), RecordFields.of((Record) event));
         switch (event) {
             case AgentEvent.Hashing hashing ->
@@ -35,6 +35,7 @@ public final class AgentReporter implements AgentListener {
             case AgentEvent.Progress progress -> meter.update(progress);
             case AgentEvent.Imported _ -> {}
             case AgentEvent.Note note -> meter.noteOnce(note.text());
+            case AgentEvent.Warning warning -> output.warn(warning.text());
         }
     }
 

@@ -24,8 +24,8 @@ public record TreeMetadata(Path folder) {
         return folder.resolve("identities");
     }
 
-    /** One bit for each file in which a push has found no private key. Only a cache: it may be absent, and is not synced. */
+    /** One bit for each file in which a push has found no key or token. Only a cache: it may be absent, and is not synced. */
     public Path keyless() {
-        return folder.resolve("keyless");
+        return folder.resolve("keyless-2"); // renamed whenever the search learns to find more
     }
 }

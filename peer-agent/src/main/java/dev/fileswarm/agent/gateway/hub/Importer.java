@@ -8,6 +8,7 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -145,8 +146,12 @@ public final class Importer {
                 provenance.attributes(),
                 /* move= */ true,
                 strategy,
-                /* allowEmpty= */ false);
-        return trees.push(request, listener);
+                /* allowEmpty= */ false,
+                /* strict= */ false);
+        // The files have the hub's hashes, so warnings about their content would mislead.
+        return trees.push(request, event -> {
+            if (!(event instanceof AgentEvent.Warning)) listener.on(event);
+        });
     }
 
     /** Without a strategy, a rollout of the same version stays as it is. */

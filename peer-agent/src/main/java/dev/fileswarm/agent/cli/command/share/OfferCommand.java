@@ -19,6 +19,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.PushWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,12 +94,8 @@ public final class OfferCommand extends Command {
                 secrets.examine(Path.of(offered.share().path()));
         });
         if (output().isForPerson()) summary.finish();
-        PushLines.warnOfSecrets(
-                output(),
-                "member",
-                secrets.credentials(),
-                secrets.restricted(),
-                Advice.of("take them back with: ").command("withdraw FILE"));
+        for (String warning : PushWarnings.ofSecrets("member", secrets.credentials(), secrets.restricted()))
+            output().warn(Advice.of(warning + "take them back with: ").command("withdraw FILE"));
         return report;
     }
 

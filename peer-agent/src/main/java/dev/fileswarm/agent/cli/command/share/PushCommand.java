@@ -30,6 +30,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.PushWarnings;
 import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.tracker.SignedVersion;
@@ -114,6 +115,11 @@ public final class PushCommand extends Command {
     @Option(names = "--allow-empty", description = "Push even if PATH has no data and the tag's version has some.")
     boolean allowEmpty;
 
+    @Option(
+            names = "--strict",
+            description = "Push nothing if there is a warning, such as of an incomplete file or a likely secret.")
+    boolean strict;
+
     @Mixin
     ReaderOptions readers = new ReaderOptions();
 
@@ -147,7 +153,8 @@ public final class PushCommand extends Command {
                 Map.of(),
                 /* move= */ false,
                 strategy.strategy(),
-                allowEmpty);
+                allowEmpty,
+                strict);
         Goal goal = invocation().isJob() ? waiting.goalOfJob() : waiting.goal();
         boolean setsReaders = !readers.readers().isEmpty();
         if (dryRun) return list(request, options);
@@ -228,8 +235,9 @@ public final class PushCommand extends Command {
     private ExitStatus list(PushRequest request, ScanOptions options)
             throws IOException, AgentException, InterruptedException {
         ScanSummary summary = TreeScanner.dryRun(Path.of(request.path()), options, this::print);
-        PushLines.printFindings(output(), summary, !readers.readers().isEmpty());
-        previewShrinkage(request, summary).ifPresent(output()::warn);
+        PushLines.printLeftOut(output(), summary);
+        String shrinkage = previewShrinkage(request, summary).orElse(null);
+        PushWarnings.report(request, summary, !readers.readers().isEmpty(), shrinkage, output()::warn);
         output().done("would push " + request.name() + ": " + PushLines.totals(summary));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("dryRun", true);

@@ -2,13 +2,9 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.content.tree.NameCollision;
-import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -23,7 +19,6 @@ import org.jspecify.annotations.NullMarked;
 /** Reports a push. */
 @NullMarked
 final class PushLines {
-    private static final int MAX_NAMED = 5;
 
     private PushLines() {}
 
@@ -32,8 +27,7 @@ final class PushLines {
         ArtifactVersion version = report.version();
         ScanSummary summary = report.summary();
         Reference.Tag tag = PushTarget.parse(request.name()).tag();
-        printFindings(output, summary, version.scope().isPrivate());
-        if (report.warning() != null) output.warn(report.warning());
+        printLeftOut(output, summary);
         if (!request.snapshot()) {
             output.note("served from " + report.servedFrom()
                     + "; editing it makes this version unavailable from here (--snapshot serves a copy)");
@@ -99,42 +93,9 @@ final class PushLines {
         return Count.of(summary.fileCount(), "file") + ", " + links + Sizes.of(summary.totalFileBytes());
     }
 
-    /** Says what was left out, and warns of likely secrets and of names that some receivers cannot keep apart. */
-    static void printFindings(Output output, ScanSummary summary, boolean isPrivate) {
+    static void printLeftOut(Output output, ScanSummary summary) {
         new TreeMap<>(summary.leftOut())
                 .forEach((reason, paths) -> output.note("left out " + Count.of(paths.count(), "path") + " ("
-                        + reason.description() + "): " + names(paths)));
-        warnOfSecrets(
-                output,
-                isPrivate ? "reader" : "member",
-                summary.likelySecrets(),
-                summary.restricted(),
-                Advice.of("leave them out with --exclude or .fileswarmignore"));
-        for (NameCollision collision :
-                summary.collisions().stream().limit(MAX_NAMED).toList()) {
-            output.warn(TreePaths.quote(collision.first()) + " and " + TreePaths.quote(collision.second())
-                    + " differ only by "
-                    + (collision.kind() == NameCollision.Kind.CASE ? "case" : "Unicode normalization")
-                    + "; receivers whose file system treats them as one name (such as macOS) will refuse this version");
-        }
-    }
-
-    static void warnOfSecrets(
-            Output output, String audience, PathSample credentials, PathSample restricted, Advice advice) {
-        if (credentials.count() > 0) {
-            output.warn(Advice.of("likely secrets, which every " + audience + " can read once shared: "
-                            + names(credentials) + "; ")
-                    .and(advice));
-        }
-        if (restricted.count() > 0) {
-            output.warn(Advice.of("read access is restricted here, but every " + audience
-                            + " can read these once shared, and their mode is not kept: " + names(restricted)
-                            + "; if they are secret, ")
-                    .and(advice));
-        }
-    }
-
-    private static String names(PathSample sample) {
-        return Count.listed(sample.paths().stream().map(Printable::escaped), sample.count(), MAX_NAMED);
+                        + reason.description() + "): " + paths.names()));
     }
 }

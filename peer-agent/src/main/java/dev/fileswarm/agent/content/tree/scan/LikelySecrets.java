@@ -15,8 +15,26 @@ import java.util.regex.Pattern;
 /** Collects the paths that their owner may not want to share. A heuristic for a warning, not a secret scanner. */
 public final class LikelySecrets {
     private static final Set<String> NAMES = Set.of(
-            ".env", ".git-credentials", ".netrc", ".pgpass", ".pypirc", "id_dsa", "id_ecdsa", "id_ed25519", "id_rsa");
-    private static final List<String> PATHS = List.of(".aws/credentials", ".docker/config.json", ".kube/config");
+            ".env",
+            ".git-credentials",
+            ".netrc",
+            ".pgpass",
+            ".pypirc",
+            "id_dsa",
+            "id_ecdsa",
+            "id_ed25519",
+            "id_rsa",
+            ".hf_token",
+            ".s3cfg",
+            ".token",
+            ".vault-token",
+            "application_default_credentials.json",
+            "hf_token",
+            "kaggle.json",
+            "stored_tokens",
+            "token");
+    private static final List<String> PATHS = List.of(
+            ".aws/credentials", ".docker/config.json", ".kube/config", ".cargo/credentials.toml", "gh/hosts.yml");
     private static final List<String> KEY_STORE_SUFFIXES = List.of(".p12", ".pfx", ".ppk");
     private static final List<String> TEMPLATE_SUFFIXES = List.of(".dist", ".example", ".sample", ".template");
 
@@ -96,7 +114,7 @@ public final class LikelySecrets {
         boolean isProbed = endsWithAny(name, PEM_SUFFIXES)
                 || (identity.sizeBytes() <= PROBE_BYTES && probedFiles++ < MAX_PROBED_FILES);
         if (!isProbed) return Verdict.NOT_SEARCHED;
-        return !keyless.contains(identity) && holdsPrivateKey(location) ? Verdict.CREDENTIAL : Verdict.KEYLESS;
+        return !keyless.contains(identity) && holdsKey(location) ? Verdict.CREDENTIAL : Verdict.KEYLESS;
     }
 
     private static boolean endsWithAny(String text, List<String> suffixes) {
@@ -106,10 +124,10 @@ public final class LikelySecrets {
         return false;
     }
 
-    private static boolean holdsPrivateKey(Path file) throws ScanException {
+    private static boolean holdsKey(Path file) throws ScanException {
         try (InputStream in = Files.newInputStream(file)) {
             String text = new String(in.readNBytes(PROBE_BYTES), StandardCharsets.ISO_8859_1);
-            return mentionsKey(text) && PRIVATE_KEY.matcher(text).find();
+            return (mentionsKey(text) && PRIVATE_KEY.matcher(text).find()) || AccessTokens.occurIn(text);
         } catch (IOException e) {
             throw ScanException.readFailed(file, e);
         }

@@ -38,6 +38,7 @@ final class Listing implements FolderWalk.Visitor {
     private final TimestampGuard timestamps = new TimestampGuard();
     private final Map<LeftOutReason, PathSample> leftOut = new EnumMap<>(LeftOutReason.class);
     private final LikelySecrets secrets;
+    private final IncompleteFiles incomplete = new IncompleteFiles();
     private final BitSet keyless = new BitSet();
     /** The folders that lead to the current entry, outermost first. */
     private final List<FileStatus> parents = new ArrayList<>();
@@ -113,6 +114,7 @@ final class Listing implements FolderWalk.Visitor {
                 Collections.unmodifiableMap(leftOut),
                 secrets.credentials(),
                 secrets.restricted(),
+                incomplete.found(),
                 index.collisions(/* byCase= */ true, /* byNormalization= */ true, PathSample.MAX_PATHS),
                 !outside.isEmpty());
     }
@@ -162,6 +164,7 @@ final class Listing implements FolderWalk.Visitor {
         lastFileNumber = draft.addFile(path, status.isExecutable(), sizeBytes, PLACEHOLDER);
         identities.put(lastFileNumber, status.identity());
         timestamps.note(status.identity());
+        incomplete.examine(path, location, sizeBytes);
     }
 
     private void addLink(String path, Path location) throws IOException {

@@ -67,7 +67,7 @@ final class PreviousScan implements Closeable {
         return blockHashes;
     }
 
-    /** The files in which that scan found no private key. */
+    /** The files in which that scan found no key or token. */
     Set<FileIdentity> keylessFiles() throws IOException {
         Set<FileIdentity> files = new HashSet<>();
         for (int number : keyless.stream().limit(LikelySecrets.MAX_PROBED_FILES).toArray())

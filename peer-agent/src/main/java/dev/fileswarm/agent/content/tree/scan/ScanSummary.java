@@ -11,6 +11,7 @@ import java.util.Map;
  * @param leftOut only the reasons that occurred; a folder counts once, whatever it holds
  * @param likelySecrets files in the tree that look like credentials or private keys
  * @param restricted other files and folders that fewer users may read than their parent folder
+ * @param incomplete files that look unfinished, and patterns for the sets that lack a shard
  * @param collisions up to {@value PathSample#MAX_PATHS} pairs of names that differ only by case or normalization
  * @param hasOutsideLinks whether receivers must allow links that leave the tree
  */
@@ -23,5 +24,6 @@ public record ScanSummary(
         Map<LeftOutReason, PathSample> leftOut,
         PathSample likelySecrets,
         PathSample restricted,
+        PathSample incomplete,
         List<NameCollision> collisions,
         boolean hasOutsideLinks) {}

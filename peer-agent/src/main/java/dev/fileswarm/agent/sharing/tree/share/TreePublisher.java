@@ -29,6 +29,7 @@ import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.PushWarnings;
 import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.service.TreeRequest;
@@ -87,6 +88,8 @@ public final class TreePublisher {
             ScanResult scan = TreeScanner.scan(source, options, folder.metadata(), previous, progress);
             ScanSummary summary = scan.summary();
             String warning = shrinkGuard.check(request, summary);
+            PushWarnings.report(
+                    request, summary, salt.isPresent(), warning, text -> listener.on(new AgentEvent.Warning(text)));
             ContentId cuts = writeCutList(source, folder, request.rehash() ? null : previous, progress);
             try (BlockHashFile blockHashes =
                     BlockHashFile.openReadOnly(folder.metadata().blockHashes())) {

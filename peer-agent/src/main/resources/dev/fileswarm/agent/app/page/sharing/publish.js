@@ -60,8 +60,8 @@ export function PushDialog({ onClose }) {
   <//>`;
 }
 
-/** @param {{version: Version, created: boolean, warning: ?string, summary: Record<'likelySecrets' | 'restricted', {count: number, paths: string[]}>}} report */
-function pushOutcome({ version, created, warning, summary: { likelySecrets, restricted } }) {
+/** @param {{version: Version, created: boolean, warning: ?string, summary: Record<'likelySecrets' | 'restricted' | 'incomplete', {count: number, paths: string[]}>}} report */
+function pushOutcome({ version, created, warning, summary: { likelySecrets, restricted, incomplete } }) {
   const secretCount = likelySecrets.count + restricted.count;
   const reference = `${version.owner}/${version.name}:v${version.number}`;
   return html`
@@ -70,9 +70,11 @@ function pushOutcome({ version, created, warning, summary: { likelySecrets, rest
     <//>
     <${Command} text=${`fileswarm get ${reference}`} />
     ${warning && html`<${Notice} tone="warning"><span class="wrap">${warning}</span><//>`}
+    ${incomplete.count > 0 &&
+    html`<${Notice} tone="warning" title="These files look incomplete"><span class="wrap">${incomplete.paths.join(', ')}</span><//>`}
     ${secretCount > 0 &&
     html`<${Notice} tone="warning" title=${`${count(secretCount, 'file')} may hold secrets`}>
-      <span class="wrap">${[...likelySecrets.paths, ...restricted.paths].join(', ')}. To take the version back, run <code>fileswarm rm --untag ${reference}</code>.</span>
+      <span class="wrap">${[...likelySecrets.paths, ...restricted.paths].join(', ')}. To take the version back, run <code>fileswarm rm --force ${reference}</code>.</span>
     <//>`}
   `;
 }

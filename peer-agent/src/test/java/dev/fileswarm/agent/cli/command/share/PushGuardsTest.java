@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code push} and {@code offer} refuse or warn of. Each test has an artifact whose first version has three files. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -130,6 +132,38 @@ class PushGuardsTest {
                 .contains("warning: most files are gone: anna/" + name + ":v1 has 3, and this version has 1");
         assertThat(anna.run("push", source.toString(), "--exclude", "large").err())
                 .contains("warning: most bytes are gone");
+    }
+
+    @Test
+    void a_loss_of_bytes_is_given_in_units() throws IOException {
+        Files.write(source.resolve("large"), new byte[3 << 20]);
+        succeed(anna, "push", source.toString());
+        Files.write(source.resolve("large"), new byte[1 << 20]);
+
+        assertThat(anna.run("push", source.toString()).err()).contains("has 3.0 MiB, and this version has 1.0 MiB");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "model.safetensors, look incomplete",
+        "token, likely secrets",
+        "large, most bytes are gone",
+        "A, differ only by case"
+    })
+    void strict_refuses_what_is_otherwise_one_warning(String file, String warning) throws IOException {
+        String path = source.toString();
+        succeed(anna, "push", path, "--strict");
+        Files.writeString(source.resolve(file), "@\0\0\0\0\0\0\0{"); // the start of a safetensors header
+
+        for (var ran : List.of(anna.run("push", path, "--strict"), anna.run("push", path, "--strict", "--dry-run"))) {
+            assertThat(ran.status()).as(ran.err()).isEqualTo(1);
+            assertThat(ran.err()).containsOnlyOnce(warning).contains("--strict");
+        }
+        assertThat(anna.run("versions", "anna/" + name).out()).contains("v1").doesNotContain("v2");
+        for (var ran : List.of(anna.run("push", path, "--dry-run"), anna.run("push", path))) {
+            assertThat(ran.status()).as(ran.err()).isZero();
+            assertThat(ran.err()).containsOnlyOnce(warning);
+        }
     }
 
     @Test

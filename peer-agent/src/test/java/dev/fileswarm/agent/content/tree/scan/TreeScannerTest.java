@@ -47,7 +47,7 @@ class TreeScannerTest extends ScanFixture {
         assertThat(result.bytesRead()).isEqualTo(result.summary().totalFileBytes());
         assertThat(latest.blockHashes()).hasSameBinaryContentAs(expected.blockHashes());
         assertThat(TestTree.describe(latest.folder()))
-                .containsOnlyKeys("index", "block-hashes", "identities", "keyless");
+                .containsOnlyKeys("index", "block-hashes", "identities", "keyless-2");
         try (TreeIndex index = TreeIndex.open(latest.index());
                 FileIdentityTable identities = FileIdentityTable.openReadOnly(latest.identities())) {
             for (TreeEntry.File file : index.files()) {
@@ -148,7 +148,17 @@ class TreeScannerTest extends ScanFixture {
                         new ListedEntry("c", FileStatus.Kind.LINK, 0));
         assertThat(summary)
                 .isEqualTo(new ScanSummary(
-                        false, 1, 1, 1, 3, Map.of(), PathSample.NONE, PathSample.NONE, List.of(), false))
+                        false,
+                        1,
+                        1,
+                        1,
+                        3,
+                        Map.of(),
+                        PathSample.NONE,
+                        PathSample.NONE,
+                        PathSample.NONE,
+                        List.of(),
+                        false))
                 .isEqualTo(scan().summary());
     }
 
@@ -181,6 +191,26 @@ class TreeScannerTest extends ScanFixture {
 
         assertThat(scan().summary().likelySecrets().paths())
                 .containsExactly("account.json", "deploy", "putty", "signing.asc");
+    }
+
+    @Test
+    void tokens_are_reported_by_file_name_or_form_but_placeholders_and_identifiers_are_not() throws Exception {
+        String random = "aB3dE5gH7".repeat(4);
+        new TestTree()
+                .file(".npmrc", "//registry.example/:_authToken=npm_" + random)
+                .file("aws", "id = AKIA" + "B2C3".repeat(4) + "\n")
+                .file("aws.md", "AKIA" + "B2C3B2C3BEXAMPLE")
+                .file("ci.yml", "token: ghp_" + random + "\n")
+                .file("code.py", "hf_hub_download_with_a_very_long_name_indeed(task-" + random + ")")
+                .file("hub", "hf_" + random.substring(2))
+                .file("hub.md", "HF_TOKEN=hf_" + "x".repeat(34))
+                .file("run.json", "{\"key\":\"sk-proj-" + random + random + "\"}")
+                .file("token", "opaque")
+                .file("tokenizer.json", "{}")
+                .writeFolder(source);
+
+        assertThat(scan().summary().likelySecrets().paths())
+                .containsExactly(".npmrc", "aws", "ci.yml", "hub", "run.json", "token");
     }
 
     @Test

@@ -1,0 +1,70 @@
+package dev.fileswarm.agent.service;
+
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.content.tree.NameCollision;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.PathSample;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The safety warnings of a push, which {@code --strict} turns into a refusal. */
+@NullMarked
+public final class PushWarnings {
+    private static final int MAX_COLLISIONS = 5;
+
+    private PushWarnings() {}
+
+    /**
+     * Reports each warning, and then fails if there was one and the request is strict.
+     *
+     * @param shrinkage the finding of {@link ShrinkGuard#check}
+     */
+    public static void report(
+            PushRequest request,
+            ScanSummary scan,
+            boolean isPrivate,
+            @Nullable String shrinkage,
+            Consumer<String> listener)
+            throws AgentException {
+        List<String> warnings = new ArrayList<>();
+        for (String secrets : ofSecrets(isPrivate ? "reader" : "member", scan.likelySecrets(), scan.restricted()))
+            warnings.add(secrets + "leave them out with --exclude or .fileswarmignore");
+        if (scan.incomplete().count() > 0) {
+            warnings.add("these files look incomplete: " + scan.incomplete().names()
+                    + "; check that the program that writes or downloads them has finished");
+        }
+        scan.collisions().stream().limit(MAX_COLLISIONS).map(PushWarnings::of).forEach(warnings::add);
+        if (shrinkage != null) warnings.add(shrinkage);
+        warnings.forEach(listener);
+        if (warnings.isEmpty() || !request.strict()) return;
+        throw new AgentException(
+                ErrorCode.UNSAFE_PUSH,
+                "nothing was pushed, because " + request.path() + " has " + Count.of(warnings.size(), "warning"),
+                "fix the files, or push without --strict if they are as intended");
+    }
+
+    /** Returns warnings that the caller completes with its advice. */
+    public static List<String> ofSecrets(String audience, PathSample credentials, PathSample restricted) {
+        List<String> warnings = new ArrayList<>();
+        if (credentials.count() > 0) {
+            warnings.add(
+                    "likely secrets, which every " + audience + " can read once shared: " + credentials.names() + "; ");
+        }
+        if (restricted.count() > 0) {
+            warnings.add("read access is restricted here, but every " + audience
+                    + " can read these once shared, and their mode is not kept: " + restricted.names()
+                    + "; if they are secret, ");
+        }
+        return warnings;
+    }
+
+    private static String of(NameCollision collision) {
+        return TreePaths.quote(collision.first()) + " and " + TreePaths.quote(collision.second()) + " differ only by "
+                + (collision.kind() == NameCollision.Kind.CASE ? "case" : "Unicode normalization")
+                + "; receivers whose file system treats them as one name (such as macOS) will refuse this version";
+    }
+}

@@ -1,0 +1,104 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.content.tree.TestTree;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class IncompleteFilesTest {
+    @TempDir
+    Path folder;
+
+    static Stream<Arguments> wholeFiles() throws IOException {
+        byte[] json = ascii(
+                "{\"__metadata__\":{},\"a\":{\"data_offsets\":[0,8]},\"b\":{\"shape\":[6],\"data_offsets\":[8,32]}} ");
+        ByteBuffer tensors = buffer().putLong(json.length).put(json);
+        ByteBuffer gguf = buffer().put(ascii("GGUF")).putInt(3).putLong(1).putLong(2);
+        gguf.putLong(1).put(ascii("n")).putInt(4).putInt(7);
+        gguf.putLong(1)
+                .put(ascii("v"))
+                .putInt(9)
+                .putInt(8)
+                .putLong(1)
+                .putLong(2)
+                .put(ascii("hi"));
+        gguf.putLong(1)
+                .put(ascii("t"))
+                .putInt(2)
+                .putLong(2)
+                .putLong(4)
+                .putInt(0)
+                .putLong(0);
+        ByteArrayOutputStream zip = new ByteArrayOutputStream();
+        try (ZipOutputStream out = new ZipOutputStream(zip)) {
+            out.putNextEntry(new ZipEntry("data.pkl"));
+        }
+        return Stream.of(
+                Arguments.of("model.safetensors", withData(tensors)),
+                Arguments.of("model.gguf", withData(gguf)),
+                Arguments.of("model.pt", zip.toByteArray()),
+                Arguments.of("train.parquet", ascii("PAR1" + "rows".repeat(20) + "PAR1")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("wholeFiles")
+    void a_file_is_reported_until_it_is_whole(String name, byte[] whole) throws Exception {
+        for (int length : new int[] {0, 12, whole.length / 2, whole.length - 20}) {
+            Files.write(folder.resolve(name), Arrays.copyOf(whole, length));
+            assertThat(found()).as("%d bytes", length).containsExactly(name);
+        }
+        Files.write(folder.resolve(name), whole);
+        assertThat(found()).isEmpty();
+    }
+
+    @Test
+    void missing_shards_pointers_and_downloads_are_reported_but_unknown_formats_are_not() throws Exception {
+        new TestTree()
+                .file("a-00001-of-00002.bin", "x")
+                .file("b-00000-of-00002.parquet", "x")
+                .file("b-00001-of-00002.parquet", "x")
+                .file("blob.incomplete", "x")
+                .file("clone.safetensors", "version https://git-lfs.github.com/spec/v1\n")
+                .file("easy-install.pth", "")
+                .file("encrypted.safetensors", "abcdefgh{ijk")
+                .writeFolder(folder);
+
+        assertThat(found()).containsExactly("blob.incomplete", "clone.safetensors", "a-*-of-00002.bin");
+    }
+
+    private List<String> found() throws Exception {
+        return TreeScanner.dryRun(folder, ScanOptions.DEFAULT, _ -> {})
+                .incomplete()
+                .paths();
+    }
+
+    private static byte[] withData(ByteBuffer header) {
+        byte[] file = new byte[header.position() + 32];
+        header.get(0, file);
+        return file;
+    }
+
+    private static ByteBuffer buffer() {
+        return ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}
