@@ -14575,8 +14575,13 @@ components:
         lost:
           type: integer
           format: int32
-          description: Subscribers that left the rollout while they had a place in
-            the batch.
+          description: "Subscribers that left the rollout while they had a place in\
+            \ the batch, or after switching as a canary."
+        lostPeers:
+          type: array
+          description: "Their names in lower case, as far as they are known."
+          items:
+            type: string
         name:
           type: string
           example: model

@@ -93,7 +93,8 @@ async function load(path, signal) {
  * @param {Rollout} rollout
  * @returns {string}
  */
-function describePhase({ phase, status, version, pause }) {
+function describePhase({ phase, status, version, pause, lost }) {
+  if (phase === 'halted' && lost > 0) return `Halted. Machines that left after switching: ${lost}. No further machine switches to version ${version}.`;
   if (phase === 'halted') return `Halted. No further machine switches to version ${version}.`;
   if (phase === 'staging') return `All machines download version ${version} before any of them switches.`;
   if (phase === 'canary') return `The canaries switch to version ${version} first. ${pause ? 'The rollout then pauses' : 'The others follow once all canaries are live'}.`;

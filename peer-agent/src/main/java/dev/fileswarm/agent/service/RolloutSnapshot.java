@@ -51,9 +51,19 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
                 .toList();
     }
 
-    /** The subscribers that went offline while they were switching. */
+    /** The subscribers that went offline while they were switching, and the canaries that did so before the release. */
     public List<Subscriber> stuck() {
-        return in(State.OFFLINE).stream().filter(Subscriber::switching).toList();
+        return subscribers.stream()
+                .filter(one -> !one.online()
+                        && (one.switching() || (one.canary() && !rollout.released() && State.of(one) == State.LIVE)))
+                .toList();
+    }
+
+    /** Says which subscribers are lost. */
+    public String lossSentence() {
+        List<String> names = rollout.lostPeers();
+        return Count.of(rollout.lost(), "machine") + " left the rollout while switching to v" + rollout.version()
+                + (names.isEmpty() ? "" : " or running it: " + Count.listed(names.stream(), names.size(), MAX_NAMED));
     }
 
     public List<Subscriber> byUrgency() {

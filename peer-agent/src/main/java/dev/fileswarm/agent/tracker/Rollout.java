@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonSerialize;
@@ -18,7 +19,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * @param attempt the number of retries
  * @param completeCopies online peers that hold the whole version
  * @param recovering whether holders of the version may still be reconnecting after the tracker's start or outage
- * @param lost subscribers that left the rollout while they were switching
+ * @param lost subscribers that left the rollout while they were switching, or after switching as a canary
  * @param pending subscribers that were online at the start and are not live
  * @param status {@code running}, {@code complete} or {@code failed}
  */
@@ -46,6 +47,7 @@ public record Rollout(
         int subscribers,
         Counts counts,
         int lost,
+        List<String> lostPeers,
         int pending,
         String status) {
     /** The number of subscribers in each state. */
@@ -59,6 +61,7 @@ public record Rollout(
         Required.field("phase", phase);
         Required.field("counts", counts);
         Required.field("status", status);
+        lostPeers = lostPeers == null ? List.of() : List.copyOf(lostPeers);
     }
 
     public boolean halted() {

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.TagMove;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.data.annotation.Id;
@@ -33,7 +34,10 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
         int subscribers = Math.max(known.subscribers(), rollout.subscribers().size());
         all.addFirst(new RecordedMove(
                 move, document.startedAt(), document.phase(), subscribers, known.live(), known.failed()));
-        List<Report> reports = rollout.reports();
+        // A lost subscriber counts as one on which the move has failed.
+        List<Report> reports = new ArrayList<>(rollout.reports());
+        reports.addAll(
+                Collections.nCopies(document.state().losses().names().size(), Report.failed(document, null, "lost")));
         return new HistoryDocument(
                 id,
                 revision,

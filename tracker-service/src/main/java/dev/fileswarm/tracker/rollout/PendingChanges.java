@@ -33,6 +33,7 @@ class PendingChanges {
 
     private final Set<TagId> unrecorded = ConcurrentHashMap.newKeySet();
     private final SubscriptionStore store;
+    private final Subscribers subscribers;
     private final SubscribedTags subscribedTags;
     private final Reconciler reconciler;
     private final Backlog backlog;
@@ -42,6 +43,7 @@ class PendingChanges {
 
     PendingChanges(
             SubscriptionStore store,
+            Subscribers subscribers,
             SubscribedTags subscribedTags,
             Reconciler reconciler,
             Backlog backlog,
@@ -49,6 +51,7 @@ class PendingChanges {
             ApplicationEventPublisher events,
             TagLookup tags) {
         this.store = store;
+        this.subscribers = subscribers;
         this.subscribedTags = subscribedTags;
         this.reconciler = reconciler;
         this.backlog = backlog;
@@ -83,7 +86,11 @@ class PendingChanges {
         List<TagId> due = List.of();
         try {
             Set<Subscription> affected = drain(subscriptions);
-            store.ofPeers(drain(peers)).forEach(set -> affected.addAll(set.subscriptions()));
+            List<SubscriptionsDocument> sets = store.ofPeers(drain(peers));
+            if (!sets.isEmpty())
+                subscribers.forgetVanished(
+                        sets.stream().map(SubscriptionsDocument::peer).toList());
+            sets.forEach(set -> affected.addAll(set.subscriptions()));
             subscribedTags.of(affected).forEach(tag -> backlog.add(tag.id()));
             due = backlog.tick();
             for (TagId tag : due) {

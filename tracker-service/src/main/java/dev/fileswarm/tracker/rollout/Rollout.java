@@ -52,7 +52,7 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
                             || seen.peer().lastSeenAt().isAfter(document.startedAt());
                     return SubscriberView.of(
                             seen,
-                            seen.reportIn(document),
+                            document,
                             isRevealed && required.contains(seen.key()),
                             isRevealed && canaries.contains(seen.key()),
                             !sight.isHidden(subscriber.peer()) && admitted.contains(seen.key()));

@@ -18,6 +18,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param counter the counter of the tag move
  * @param revision grows with every update since that move
  * @param required the subscribers that were online at the start or the last retry, in lower case
+ * @param losses null if a tracker before 0.4.0 wrote the record
  * @param idle true while the rollout is gated and no subscriber is online; otherwise null
  * @param stuck how many subscribers are offline and keep a place as a canary or in the batch; null for none
  */
@@ -33,6 +34,7 @@ record RolloutDocument(
         int attempt,
         List<String> canaries,
         @Nullable Batch batch,
+        @Nullable Losses losses,
         @Nullable Boolean idle,
         @Nullable Integer stuck) {
 
@@ -50,6 +52,7 @@ record RolloutDocument(
                 0,
                 List.of(),
                 first.batch(),
+                first.losses(),
                 null,
                 null);
     }
@@ -90,7 +93,8 @@ record RolloutDocument(
     }
 
     RolloutState state() {
-        return new RolloutState(phase, haltedIn, attempt, canaries, batch);
+        return new RolloutState(
+                phase, haltedIn, attempt, canaries, batch, Objects.requireNonNullElse(losses, Losses.NONE));
     }
 
     /** The next revision, or this one if nothing has changed. */
@@ -108,6 +112,7 @@ record RolloutDocument(
                 next.attempt(),
                 next.canaries(),
                 next.batch(),
+                next.losses(),
                 nextIdle,
                 nextStuck);
     }

@@ -125,10 +125,7 @@ class RolloutQueries {
     Optional<RolloutView> view(Rollout rollout, Sight sight) {
         return tags.view(rollout.tag(), sight)
                 .map(move -> RolloutView.of(
-                        rollout,
-                        move.version(),
-                        rollout.subscriberViews(sight),
-                        move.version().completeCopies() == 0 && isRecovering(rollout)));
+                        rollout, move.version(), sight, move.version().completeCopies() == 0 && isRecovering(rollout)));
     }
 
     /** Whether the fleet is older than the tracker's start or outage, and has not had the time to announce its holdings again. */

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * rolling   none is switching, and the online subscribers are live     any subscriber, except in a rollback
  * </pre>
  *
+ * <p>Too many {@link Losses} halt it too, except in a rollback. A canary that is offline holds it up, even if it was live.
+ *
  * @param haltedIn the phase that a retry returns to; null unless halted
  * @param attempt the number of retries
  * @param canaries names in lower case
@@ -35,7 +37,8 @@ record RolloutState(
         @Nullable Phase haltedIn,
         int attempt,
         List<String> canaries,
-        @Nullable Batch batch) {
+        @Nullable Batch batch,
+        Losses losses) {
 
     /** The first state of a move. {@code superseded} is the batch of the tag's former rollout, if that had one. */
     static RolloutState start(Strategy strategy, @Nullable Batch superseded) {
@@ -43,12 +46,16 @@ record RolloutState(
                 ? null
                 : Objects.requireNonNullElse(superseded, Batch.EMPTY).superseded();
         return new RolloutState(
-                strategy.together() ? Phase.STAGING : afterStaging(strategy), null, 0, List.of(), batch);
+                strategy.together() ? Phase.STAGING : afterStaging(strategy), null, 0, List.of(), batch, Losses.NONE);
     }
 
     /** Makes every transition that is due. Applying it again to the same participants changes nothing. */
     RolloutState advance(Strategy strategy, List<Participant> all) {
-        RolloutState next = withBatch(places -> places.settle(strategy, all)).step(strategy, all);
+        RolloutState next = withLosses(losses.count(batch == null ? List.of() : batch.switching(), all))
+                .expose(all)
+                .withBatch(places -> places.settle(strategy, all))
+                .step(strategy, all)
+                .expose(all);
         return next.phase == phase ? next : next.advance(strategy, all);
     }
 
@@ -56,7 +63,12 @@ record RolloutState(
     RolloutState retry(Set<String> online) {
         List<String> present = canaries.stream().filter(online::contains).toList();
         RolloutState next = new RolloutState(
-                        Objects.requireNonNullElse(haltedIn, phase), null, attempt + 1, present, batch)
+                        Objects.requireNonNullElse(haltedIn, phase),
+                        null,
+                        attempt + 1,
+                        present,
+                        batch,
+                        losses.retried(online))
                 .withBatch(places -> places.retried(online));
         return phase == Phase.HALTED ? next.withBatch(places -> places.deferring(List.of())) : next;
     }
@@ -99,13 +111,49 @@ record RolloutState(
         return phase.isGated() || (phase == Phase.RELEASED && !deferred().isEmpty());
     }
 
+    /** Why an online subscriber in this state cannot go on; null if the rollout is not the reason. */
+    @Nullable
+    String obstacleOf(String name, SubscriberState state) {
+        if (state == SubscriberState.WAITING
+                && batch != null
+                && batch.finishing().contains(name)) return "its hook from the previous rollout has not ended";
+        if (state != SubscriberState.STAGED || maySwitch(name)) return null;
+        return switch (phase) {
+            case STAGING -> "waits for the other downloads";
+            case CANARY -> canaries.contains(name) ? "waits for a place in the batch" : "waits for the canaries";
+            case PAUSED -> "waits for a promotion";
+            case ROLLING, RELEASED -> "waits for a place in the batch";
+            case HALTED -> "the rollout is halted";
+        };
+    }
+
+    /** Notes the canaries that may have switched. One stays exposed when its agent restarts and reports an earlier state. */
+    private RolloutState expose(List<Participant> all) {
+        if (phase == Phase.RELEASED) return withLosses(losses.exposing(List.of()));
+        Predicate<Participant> mayHaveSwitched =
+                batch == null ? Participant::hasVersion : among(admitted()).or(one -> one.is(SubscriberState.LIVE));
+        return withLosses(losses.exposing(names(
+                all,
+                among(canaries)
+                        .and(mayHaveSwitched.or(among(losses.exposed())))
+                        .and(one -> !one.is(SubscriberState.FAILED)))));
+    }
+
+    private boolean missesCanary(Strategy strategy, List<Participant> all) {
+        return !strategy.rollback() && !all.stream().filter(among(canaries)).allMatch(Participant::isExpected);
+    }
+
     private RolloutState step(Strategy strategy, List<Participant> all) {
+        if (losses.areTooMany() && phase.isGated() && !strategy.rollback()) return halt(all);
         if (hasStoppingFailure(strategy, all)) return phase.isGated() ? halt(all) : this;
         return switch (phase) {
             case STAGING -> isStaged(all) ? to(afterStaging(strategy)) : this;
             case CANARY -> stepCanaries(strategy, all);
             case PAUSED -> admit(strategy, all, among(canaries));
-            case ROLLING -> isRolledOut(all) ? release(all) : admit(strategy, all, _ -> true);
+            case ROLLING -> {
+                if (missesCanary(strategy, all)) yield this;
+                yield isRolledOut(all) ? release(all) : admit(strategy, all, _ -> true);
+            }
             case RELEASED -> admit(strategy, all, among(deferred()));
             case HALTED -> this;
         };
@@ -131,9 +179,10 @@ record RolloutState(
 
     private RolloutState stepCanaries(Strategy strategy, List<Participant> all) {
         List<String> chosen = chooseCanaries(strategy, all);
-        RolloutState next = new RolloutState(phase, null, attempt, chosen, batch);
-        boolean isProven =
-                !chosen.isEmpty() && all.stream().filter(among(chosen)).allMatch(one -> one.is(SubscriberState.LIVE));
+        RolloutState next = new RolloutState(phase, null, attempt, chosen, batch, losses);
+        boolean isProven = !chosen.isEmpty()
+                && !next.missesCanary(strategy, all)
+                && all.stream().filter(among(chosen)).allMatch(one -> one.is(SubscriberState.LIVE));
         if (!isProven) return next.admit(strategy, all, among(chosen));
         return next.to(strategy.pause() ? Phase.PAUSED : afterPause(strategy));
     }
@@ -143,12 +192,10 @@ record RolloutState(
      * why a canary went offline, so replacing that one could take down one machine after another.
      */
     private List<String> chooseCanaries(Strategy strategy, List<Participant> all) {
-        Predicate<Participant> mayHaveSwitched =
-                batch == null ? Participant::hasVersion : among(admitted()).or(one -> one.is(SubscriberState.LIVE));
         Predicate<Participant> isSuitable = one -> one.isExpected()
                 && !one.is(SubscriberState.FAILED)
                 && (strategy.canaryGroup() == null || one.inCanaryGroup());
-        List<String> kept = names(all, among(canaries).and(isSuitable.or(mayHaveSwitched)));
+        List<String> kept = names(all, among(canaries).and(isSuitable.or(among(losses.exposed()))));
         List<String> candidates = names(all, isSuitable.and(among(canaries).negate()));
         int available = kept.size() + candidates.size();
         int wanted = strategy.canaryGroup() != null
@@ -181,7 +228,8 @@ record RolloutState(
 
     /** After a failure in a pause, the canaries have to become live again. */
     private RolloutState halt(List<Participant> all) {
-        return new RolloutState(Phase.HALTED, phase == Phase.PAUSED ? Phase.CANARY : phase, attempt, canaries, batch)
+        return new RolloutState(
+                        Phase.HALTED, phase == Phase.PAUSED ? Phase.CANARY : phase, attempt, canaries, batch, losses)
                 .withBatch(places -> places.deferring(names(all, Participant::runsThirdVersion)));
     }
 
@@ -198,10 +246,14 @@ record RolloutState(
     }
 
     private RolloutState to(Phase next) {
-        return new RolloutState(next, null, attempt, canaries, batch);
+        return new RolloutState(next, null, attempt, canaries, batch, losses);
     }
 
     private RolloutState withBatch(UnaryOperator<Batch> change) {
-        return batch == null ? this : new RolloutState(phase, haltedIn, attempt, canaries, change.apply(batch));
+        return batch == null ? this : new RolloutState(phase, haltedIn, attempt, canaries, change.apply(batch), losses);
+    }
+
+    private RolloutState withLosses(Losses next) {
+        return new RolloutState(phase, haltedIn, attempt, canaries, batch, next);
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.artifact.VersionView;
+import dev.fileswarm.tracker.peer.Sight;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
@@ -87,8 +88,13 @@ public record RolloutView(
 
         @Schema(
                 requiredMode = REQUIRED,
-                description = "Subscribers that left the rollout while they had a place in the batch.")
+                description =
+                        "Subscribers that left the rollout while they had a place in the batch, or after switching as a canary.")
         int lost,
+
+        @Schema(description = "Their names in lower case, as far as they are known.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> lostPeers,
 
         @Schema(requiredMode = REQUIRED, description = "Subscribers that were online at the start and are not live.")
         int pending,
@@ -139,7 +145,8 @@ public record RolloutView(
         }
     }
 
-    static RolloutView of(Rollout rollout, VersionView version, List<SubscriberView> subscribers, boolean recovering) {
+    static RolloutView of(Rollout rollout, VersionView version, Sight sight, boolean recovering) {
+        List<SubscriberView> subscribers = rollout.subscriberViews(sight);
         RolloutDocument document = rollout.document();
         Strategy strategy = rollout.tag().strategy();
         Counts counts = Counts.of(subscribers);
@@ -150,6 +157,7 @@ public record RolloutView(
         List<SubscriberView> switching =
                 subscribers.stream().filter(SubscriberView::switching).toList();
         Batch batch = document.batch();
+        List<String> lost = document.state().losses().names();
         return new RolloutView(
                 version.owner(),
                 version.name(),
@@ -176,7 +184,8 @@ public record RolloutView(
                 counts,
                 switching.size(),
                 (int) switching.stream().filter(one -> !one.online()).count(),
-                batch == null ? 0 : batch.lost(),
+                Math.max(lost.size(), batch == null ? 0 : batch.lost()),
+                sight.hidesAnybody() ? List.of() : lost,
                 pending,
                 Status.of(document.phase(), counts, pending));
     }

@@ -53,7 +53,9 @@ record SubscriberView(
         @Nullable
         Long bytesImported) {
 
-    static SubscriberView of(Subscriber subscriber, Report report, boolean required, boolean canary, boolean admitted) {
+    static SubscriberView of(
+            Subscriber subscriber, RolloutDocument rollout, boolean required, boolean canary, boolean admitted) {
+        Report report = subscriber.reportIn(rollout);
         boolean online = subscriber.peer().online();
         ReportDocument stored = subscriber.stored();
         return new SubscriberView(
@@ -68,7 +70,9 @@ record SubscriberView(
                 report.bytesTotal(),
                 online ? report.bytesPerSecond() : null,
                 report.bytesReceived(),
-                report.reason(),
+                online && report.reason() == null
+                        ? rollout.state().obstacleOf(subscriber.key(), report.state())
+                        : report.reason(),
                 stored == null ? null : stored.updatedAt(),
                 subscriber.peer().site(),
                 report.bytesImported());

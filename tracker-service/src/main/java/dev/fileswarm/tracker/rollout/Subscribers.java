@@ -5,6 +5,7 @@ import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.OutageGrace;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -48,5 +49,15 @@ class Subscribers {
                         audience.needsUpgradeOf(peer)))
                 .sorted(Comparator.comparing(Subscriber::key))
                 .toList();
+    }
+
+    /** Deletes the reports of those peers that have vanished, so that the metrics stop counting them. A failure stays. */
+    void forgetVanished(List<PeerName> names) {
+        Instant now = clock.instant();
+        reports.deleteAll(peers.recallAll(names).values().stream()
+                .filter(peer -> peer.vanished() && !grace.excuses(peer.lastSeenAt(), now))
+                .flatMap(peer -> reports.ofMember(Membership.of(peer).text()).stream())
+                .filter(stored -> stored.report().state() != SubscriberState.FAILED)
+                .toList());
     }
 }

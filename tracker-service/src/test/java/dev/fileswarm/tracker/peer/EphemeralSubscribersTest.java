@@ -2,6 +2,8 @@ package dev.fileswarm.tracker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.tracker.Api;
+import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestInvitation;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class EphemeralSubscribersTest {
     @Test
-    void a_rollout_stops_waiting_for_one_that_has_left_or_whose_lease_has_ended() {
+    void a_rollout_drops_one_that_has_left_and_halts_when_the_lease_of_a_canary_ends() {
         try (TestTracker tracker = TestTracker.start(Map.of())) {
             TestInvitation invitation = TestInvitation.create(tracker, "ephemeral", true, "uses", 2);
             TestPeer web = TestPeer.registered(tracker.api(), "web");
@@ -30,7 +32,14 @@ class EphemeralSubscribersTest {
             assertThat(totals(rollout)).containsExactly("2", "0", "running");
 
             Sweeps.runFor(Presence.LEASE.plusSeconds(5), tracker);
-            assertThat(totals(rollout)).containsExactly("1", "1", "complete");
+            assertThat(totals(rollout)).containsExactly("1", "1", "failed");
+            Await.until(
+                    "the metrics drop the lost canary",
+                    () -> new Api(tracker.managementUrl())
+                            .get("/actuator/prometheus")
+                            .response()
+                            .body()
+                            .contains("fileswarm_subscriber_states{state=\"staged\"} 0"));
             assertThat(rollout.subscribers()).hasSize(1);
             assertThat(rollout.read().json().has("recovering")).isFalse();
         }

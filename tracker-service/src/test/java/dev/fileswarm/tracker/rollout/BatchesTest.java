@@ -75,7 +75,33 @@ class BatchesTest extends RolloutFixture {
 
         TestRollout.subscribe(onlyAdmitted()).is(204);
 
-        assertThat(view("lost", "switching")).isEqualTo("1 1");
+        assertThat(view("lost", "phase")).isEqualTo("1 halted");
+    }
+
+    @Test
+    void an_offline_canary_holds_up_the_batches_until_a_retry() {
+        stage(3, ONE_BY_ONE);
+        TestPeer canary = onlyAdmitted();
+        rollout.report(canary, "live");
+        fleet.remove(canary);
+        signOut(canary);
+        rollout.report(onlyAdmitted(), "live");
+        assertThat(admitted()).isEmpty();
+
+        rollout.retry(ann.api()).is(200);
+        assertThat(admitted()).hasSize(1);
+    }
+
+    @Test
+    void a_subscriber_that_is_held_back_shows_why() {
+        stage(2, ONE_BY_ONE);
+        TestPeer canary = onlyAdmitted();
+        fleet.remove(canary);
+        TestPeer other = fleet.getFirst();
+        assertThat(show(rollout.subscriber(other), "reason")).isEqualTo("waits for the canaries");
+
+        rollout = start(2, ONE_BY_ONE);
+        assertThat(show(rollout.subscriber(canary), "reason")).contains("hook from the previous rollout");
     }
 
     @Test

@@ -24,7 +24,8 @@ class RolloutStateTest {
             live subscribers pass both gates     | true     | 1      | STAGING  |          | a=live                      | RELEASED | a
             canary waits for the first           | false    | 1      | CANARY   |          | -a=waiting                  | CANARY   |
             canary waits for all canaries        | false    | 2      | CANARY   | a b      | a=live b=staged c=staged    | CANARY   | a b
-            live canaries release                | false    | 2      | CANARY   | a b      | a=live -b=live c=waiting    | RELEASED | a b
+            live canaries release                | false    | 2      | CANARY   | a b      | a=live b=live c=waiting     | RELEASED | a b
+            unless one has gone offline          | false    | 2      | CANARY   | a b      | a=live -b=live c=waiting    | CANARY   | a b
             a failed canary halts                | false    | 2      | CANARY   | a b      | a=live -b=failed c=staged   | HALTED   | a b
             another failure does not             | false    | 1      | CANARY   | a        | a=staged b=failed           | CANARY   | a
             an offline canary is replaced        | false    | 1      | CANARY   | a        | -a=downloading b=staged     | CANARY   | b
@@ -50,7 +51,8 @@ class RolloutStateTest {
         List<Participant> participants =
                 words(subscribers).stream().map(RolloutStateTest::participant).toList();
 
-        RolloutState next = new RolloutState(from, null, 0, words(chosen), null).advance(strategy, participants);
+        RolloutState next =
+                new RolloutState(from, null, 0, words(chosen), null, Losses.NONE).advance(strategy, participants);
 
         assertThat(next.phase()).isEqualTo(to);
         assertThat(next.canaries()).isEqualTo(words(canaries));
@@ -80,11 +82,12 @@ class RolloutStateTest {
     @ParameterizedTest
     @CsvSource({"STAGING", "CANARY"})
     void a_retry_returns_to_the_phase_that_halted(Phase gate) {
-        RolloutState halted = new RolloutState(gate, null, 0, List.of("a"), null)
+        RolloutState halted = new RolloutState(gate, null, 0, List.of("a"), null, Losses.NONE)
                 .advance(strategy("1", true), List.of(participant("a=failed")));
 
         assertThat(halted.maySwitch("a")).isFalse();
-        assertThat(halted.retry(Set.of("a", "b"))).isEqualTo(new RolloutState(gate, null, 1, List.of("a"), null));
+        assertThat(halted.retry(Set.of("a", "b")))
+                .isEqualTo(new RolloutState(gate, null, 1, List.of("a"), null, Losses.NONE));
         assertThat(halted.retry(Set.of("b")).canaries()).isEmpty();
     }
 

@@ -251,6 +251,7 @@ class RolloutsTest extends RolloutFixture {
                                 List.of(),
                                 null,
                                 null,
+                                null,
                                 null));
         assertThat(rollout.read().text("subscribers")).isEqualTo("1");
 

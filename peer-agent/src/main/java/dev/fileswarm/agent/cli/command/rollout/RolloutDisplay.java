@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -50,11 +49,11 @@ final class RolloutDisplay {
         Rollout rollout = snapshot.rollout();
         if (rollout.paused()) once(output::note, RolloutFailures.promoteAdvice(snapshot));
         if (!rollout.halted() && !snapshot.stuck().isEmpty()) once(output::warn, RolloutFailures.stuckAdvice(snapshot));
-        if (rollout.lost() > 0)
-            once(
-                    output::warn,
-                    Advice.of(Count.of(rollout.lost(), "machine") + " left the rollout while switching to v"
-                            + rollout.version()));
+        if (rollout.lost() > 0
+                && (output.isJson()
+                        || !rollout.halted()
+                        || !snapshot.in(State.FAILED).isEmpty()))
+            once(output::warn, Advice.of(snapshot.lossSentence()));
         if (rollout.phase().equals("canary")
                 && rollout.canaryGroup() != null
                 && snapshot.subscribers().stream().noneMatch(Subscriber::canary))

@@ -54,10 +54,13 @@ final class RolloutFailures {
                 ? "the rollout of " + snapshot.subject() + (rollout.halted() ? " is halted" : " failed")
                 : "the rollout of " + snapshot.subject() + outcome + failed.size() + " of "
                         + Count.of(snapshot.subscribers().size(), "subscriber");
+        String losses = rollout.lost() > 0
+                ? snapshot.lossSentence() + "; the version may be the cause, as when it needs too much memory"
+                : null;
         return CommandFailure.failed(
                 rollout.halted() ? "rollout-halted" : "rollout-failed",
                 message,
-                failed.isEmpty() ? null : reasons(failed),
+                failed.isEmpty() ? losses : reasons(failed),
                 Advice.of("fix the cause, then: ")
                         .command("rollout retry " + snapshot.argument())
                         .and(rollBack));
@@ -103,7 +106,7 @@ final class RolloutFailures {
 
     static Advice stuckAdvice(RolloutSnapshot snapshot) {
         return Advice.of(RolloutSnapshot.names(snapshot.stuck())
-                        + " went offline while switching; to go on without waiting: ")
+                        + " went offline while switching or as a canary; to go on without waiting: ")
                 .command("rollout retry " + snapshot.argument());
     }
 
