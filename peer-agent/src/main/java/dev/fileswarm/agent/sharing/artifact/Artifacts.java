@@ -165,11 +165,23 @@ public final class Artifacts {
             throws AgentException, IOException {
         Reference reference = withOwner(artifact).withSelector(tag);
         SignedTag current = explaining(reference, () -> resolver.move(ownerOf(reference), reference.name(), tag));
-        Reference.Version target = explaining(reference, () -> goodVersions.rollbackTarget(current, further));
+        Reference.Version target = explaining(
+                reference,
+                () -> !further && changesBatchOfRollback(current, strategy)
+                        ? new Reference.Version(current.version().number())
+                        : goodVersions.rollbackTarget(current, further));
         requireWritable(new PushTarget(reference.owner(), reference.name(), tag, strategy));
         return move(
                 reference.withSelector(target),
                 Publisher.Move.back(tag, strategy.keepingBatchOf(current.attributes())));
+    }
+
+    private boolean changesBatchOfRollback(SignedTag move, Strategy wanted) throws TrackerException {
+        return move.attributes().containsKey(SignedTag.ROLLBACK)
+                && wanted.batch() != null
+                && !wanted.batch()
+                        .equals(Strategy.NONE.keepingBatchOf(move.attributes()).batch())
+                && new Phases(tracker.rollouts()).of(move) == Phases.Phase.GATED;
     }
 
     /** The versions of one of this peer's artifacts, except the {@code keep} newest. */
