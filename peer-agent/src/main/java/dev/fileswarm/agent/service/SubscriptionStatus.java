@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param folder the folder that holds {@code current}
  * @param liveVersion what {@code current} points to; null for nothing
  * @param wantedVersion what the tag points to; null while that is unknown
+ * @param readyVersion the last good version, if the machine is ready with it until its turn in the rollout; otherwise null
  * @param leftovers old versions that retention has not removed
  * @param hidden stored subscriptions that are not followed, because this one conflicts with them
  */
@@ -23,6 +24,7 @@ public record SubscriptionStatus(
         String folder,
         @Nullable Long liveVersion,
         @Nullable Long wantedVersion,
+        @Nullable Long readyVersion,
         SubscriberProgress progress,
         List<Leftover> leftovers,
         List<Subscription> hidden) {

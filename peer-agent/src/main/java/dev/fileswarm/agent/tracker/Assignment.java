@@ -21,6 +21,10 @@ public record Assignment(SignedTag move, String phase, int attempt, boolean mayS
         return phase.equals("halted");
     }
 
+    public boolean released() {
+        return phase.equals("released");
+    }
+
     public boolean paused() {
         return phase.equals("paused");
     }

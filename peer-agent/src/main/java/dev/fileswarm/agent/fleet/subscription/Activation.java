@@ -8,12 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Switches {@code current} and runs the hook. A switch is recorded before it is made, so one that a crash has cut short is
- * completed, and its hook run again, by {@link #resume}. If the hook fails, the former version is activated the same way.
+ * completed, and its hook run again, by {@link #resume}. If the hook fails or is cut short twice, the former version is activated the same way.
  */
 final class Activation {
     private static final Logger log = LoggerFactory.getLogger(Activation.class);
@@ -21,20 +22,22 @@ final class Activation {
     private final SubscribedFolder folder;
     private final Subscription subscription;
     private final Hook hook;
+    private final Consumer<Advice> notices;
 
-    Activation(SubscribedFolder folder, Subscription subscription, Hook hook) {
+    Activation(SubscribedFolder folder, Subscription subscription, Hook hook, Consumer<Advice> notices) {
         this.folder = folder;
         this.subscription = subscription;
         this.hook = hook;
+        this.notices = notices;
     }
 
     /** Activates a staged version. A failure of the hook is recorded in the folder's state. */
     void activate(long version, Goal goal) throws IOException, InterruptedException {
         Long former = SubscribedFolder.linkedVersion(folder.path())
-                .filter(linked -> linked != version && Files.exists(folder.folderOf(linked)))
+                .filter(linked -> Files.exists(folder.folderOf(linked)))
                 .orElse(null);
         FolderRecord.Switch change =
-                new FolderRecord.Switch(former, version, goal.counter(), goal.attempt(), /* isRevert= */ false);
+                new FolderRecord.Switch(former, version, goal.counter(), goal.attempt(), /* isRevert= */ false, null);
         folder.save(folder.state().failed(null).switching(change));
         folder.link(version);
         runHook(change);
@@ -47,18 +50,46 @@ final class Activation {
         if (change.isRevert())
             revert(change, Objects.requireNonNull(folder.state().failure()));
         else if (SubscribedFolder.linkedVersion(folder.path()).equals(Optional.ofNullable(change.to())))
-            runHook(change);
+            runHookAgain(change);
         else folder.save(folder.state().switching(null));
     }
 
-    private void runHook(FolderRecord.Switch change) throws IOException, InterruptedException {
-        Optional<String> problem = hook.run(folder, change);
-        if (problem.isEmpty()) {
-            folder.save(folder.state().liveAt(change.to()));
+    /** A container that the version kills is restarted, and would otherwise be killed for ever without reporting it. */
+    private void runHookAgain(FolderRecord.Switch change) throws IOException, InterruptedException {
+        if (change.wasResumed() != null && subscription.onUpdate() != null) {
+            fail(change, "the hook was interrupted twice, so the version may have ended the agent or its machine");
             return;
         }
+        folder.save(folder.state().switching(change.resumed()));
+        notices.accept(Advice.of(
+                "the switch of " + folder.current() + " to " + versionOf(change) + " was interrupted, and is resumed"));
+        runHook(change);
+    }
+
+    private void runHook(FolderRecord.Switch change) throws IOException, InterruptedException {
+        if (subscription.onUpdate() != null)
+            notices.accept(Advice.of("running the hook for " + versionOf(change) + " in " + folder.path()));
+        Optional<String> problem = hook.run(folder, change);
+        if (problem.isPresent()) {
+            fail(change, problem.get());
+            return;
+        }
+        folder.save(folder.state().liveAt(change.to()));
+        notices.accept(Advice.of(versionOf(change) + " is live in " + folder.current()));
+    }
+
+    private String versionOf(FolderRecord.Switch change) {
+        return folder.state().artifact() + ":v" + change.to();
+    }
+
+    private void fail(FolderRecord.Switch change, String problem) throws IOException, InterruptedException {
+        notices.accept(Reasons.updateFailed(folder.path(), versionOf(change), Advice.of(problem)));
         FolderRecord.Failure failure =
-                FolderRecord.Failure.of(change.counter(), change.attempt(), subscription, Advice.of(problem.get()));
+                FolderRecord.Failure.of(change.counter(), change.attempt(), subscription, Advice.of(problem));
+        if (change.keepsLink()) {
+            folder.save(folder.state().failed(failure).liveAt(null));
+            return;
+        }
         try {
             folder.save(folder.state().failed(failure).switching(change.reverted()));
         } catch (StoreException e) { // a full disk may be why the hook failed, and must not prevent the revert
@@ -70,9 +101,12 @@ final class Activation {
     private void revert(FolderRecord.Switch change, FolderRecord.Failure cause)
             throws IOException, InterruptedException {
         folder.link(change.to());
-        FolderRecord.Failure failure = hook.run(folder, change)
-                .map(problem -> cause.followedBy(SubscriberReport.REVERT_MARKER + ", " + problem))
-                .orElse(cause);
-        folder.save(folder.state().failed(failure).liveAt(change.to()));
+        Optional<String> problem = hook.run(folder, change).map(text -> SubscriberReport.REVERT_MARKER + ", " + text);
+        folder.save(folder.state()
+                .failed(problem.map(cause::followedBy).orElse(cause))
+                .liveAt(change.to()));
+        if (change.to() != null)
+            notices.accept(Advice.of(folder.current() + " is back at v" + change.to()
+                    + problem.map(text -> "; " + text).orElse("")));
     }
 }

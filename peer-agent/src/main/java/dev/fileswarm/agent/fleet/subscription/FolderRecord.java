@@ -61,10 +61,28 @@ record FolderRecord(
      * A change of {@code current}. Null stands for no version.
      *
      * @param isRevert whether it undoes a switch whose hook has failed
+     * @param wasResumed true once its hook has been interrupted and started again; otherwise null
      */
-    record Switch(@Nullable Long from, @Nullable Long to, long counter, int attempt, boolean isRevert) {
+    record Switch(
+            @Nullable Long from,
+            @Nullable Long to,
+            long counter,
+            int attempt,
+            boolean isRevert,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean wasResumed) {
         Switch reverted() {
-            return new Switch(to, from, counter, attempt, /* isRevert= */ true);
+            return new Switch(to, from, counter, attempt, /* isRevert= */ true, null);
+        }
+
+        Switch resumed() {
+            return new Switch(from, to, counter, attempt, isRevert, /* wasResumed= */ true);
+        }
+
+        /** Whether {@code current} was at the version already, and only the hook is due. */
+        boolean keepsLink() {
+            return Objects.equals(from, to);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
@@ -64,6 +65,7 @@ final class Follower {
 
     // Used by the follower's thread only.
     private final ContentCheck contents;
+    private final FirstVersion firstVersion;
 
     /** Also holds a failure that could not be recorded in the folder. */
     private FolderRecord.@Nullable Failure failure;
@@ -78,8 +80,9 @@ final class Follower {
         this.path = subscription.folderOf(name);
         this.context = context;
         this.status = new FollowerStatus(context.onChange());
-        this.hook = new Hook(subscription, reference, status::isStopping);
+        this.hook = new Hook(subscription, reference, status, SystemShutdown::isUnderWay);
         this.contents = new ContentCheck(status::isStopping);
+        this.firstVersion = new FirstVersion(subscription, status, context);
         this.thread = Thread.ofVirtual().name("follow " + reference).unstarted(() -> run(isRetry));
     }
 
@@ -108,6 +111,10 @@ final class Follower {
 
     FollowerStatus status() {
         return status;
+    }
+
+    boolean lacksVersion() {
+        return context.known().isInherited(path) || LiveVersion.in(path).isEmpty();
     }
 
     /** Sets the goal. A live version that has been deleted or unlinked since is restored. */
@@ -145,8 +152,11 @@ final class Follower {
     private void recover(boolean isRetry) throws InterruptedException {
         if (!SubscribedFolder.isSubscribed(path)) return;
         try (SubscribedFolder folder = open()) {
-            new Activation(folder, subscription, hook).resume();
-            if (isRetry) folder.save(folder.state().failed(null));
+            context.known().adopt(folder);
+            // A container subscribes at each start, which must not erase the failure that ends its crash loop.
+            boolean wasSwitching = folder.state().pending() != null;
+            new Activation(folder, subscription, hook, context.notices()).resume();
+            if (isRetry && !wasSwitching) folder.save(folder.state().failed(null));
         } catch (AgentException | IOException | CancellationException e) {
             log.info("{} is not recovered yet: {}", path, e.getMessage()); // the first goal tries again, and reports
         }
@@ -156,6 +166,7 @@ final class Follower {
     private Duration pursue(Goal goal) throws InterruptedException {
         if (showsLostState(goal)) return FOLDER_BACKOFF;
         try (SubscribedFolder folder = open()) {
+            context.known().adopt(folder);
             converge(goal, folder);
         } catch (CancellationException e) {
             log.debug("{} is not pursued: {}", goal.version().reference(), e.getMessage());
@@ -209,24 +220,26 @@ final class Follower {
     private Optional<String> update(Goal goal, SubscribedFolder folder, KeptVersions versions)
             throws AgentException, IOException, InterruptedException {
         try {
-            Activation activation = new Activation(folder, subscription, hook);
+            Activation activation = new Activation(folder, subscription, hook, context.notices());
             activation.resume();
             failure = folder.state().failure();
-            // A pause can last for days, so a new machine starts with the version that the others run.
-            boolean startsInPause = !goal.isHalted()
-                    && goal.fallback() != null
-                    && SubscribedFolder.linkedVersion(path).isEmpty();
-            boolean fallsBack = startsInPause || (goal.isHalted() && !folder.isLive(goal.version()));
+            if (showsFailure(goal)) return Optional.empty();
+            boolean isFirst = folder.state().live() == null;
+            boolean skipsTurn = isFirst && goal.isRollback() && !goal.isHalted();
+            if (isFirst && !skipsTurn) firstVersion.start(goal, folder, versions, activation);
+            showIfReady(goal, folder, versions);
+
+            boolean fallsBack = goal.isHalted() && !folder.isLive(goal.version());
             ArtifactVersion version = fallsBack ? goal.fallback() : goal.version();
-            if (showsFailure(goal) || version == null || folder.isLive(version)) return Optional.empty();
+            if ((isFirst && fallsBack) || version == null || folder.isLive(version)) return Optional.empty();
 
             Changes left = versions.stage(version, goal.versionNumbers(), downloaderOf(version));
             countReceived(goal, versions.wireBytes());
             if (!left.isEmpty()) return Optional.of(Reasons.missing(left, version.number()));
-            if (status.isNewest(goal) && (goal.maySwitch() || fallsBack)) {
+            if (status.isNewest(goal) && (goal.maySwitch() || fallsBack || skipsTurn)) {
                 versions.sealBeforeSwitch(version.number());
                 activate(version, goal, activation, folder);
-                if (startsInPause) status.reconsider();
+                showIfReady(goal, folder, versions);
             }
         } catch (AgentException | IOException e) {
             if (isEnding(e) || context.known().hasLostState(subscription)) throw e;
@@ -234,6 +247,14 @@ final class Follower {
             folder.save(folder.state().failed(failure));
         }
         return Optional.empty();
+    }
+
+    /** A machine on the last good version is ready while the rollout waits for a person. */
+    private void showIfReady(Goal goal, SubscribedFolder folder, KeptVersions versions)
+            throws IOException, InterruptedException {
+        ArtifactVersion lastGood = goal.fallback();
+        if (goal.isHeld() && lastGood != null && folder.isLive(lastGood) && versions.isIntact(lastGood))
+            status.showReady(goal, lastGood.number());
     }
 
     /** The state of the goal does not depend on this. */
@@ -246,29 +267,26 @@ final class Follower {
     }
 
     private VersionDownloader downloaderOf(ArtifactVersion version) {
-        return new VersionDownloader(version, status, context.downloadSlots());
+        return new VersionDownloader(version, status, context.downloadSlots(), FetchOptions.DEFAULT);
     }
 
     private void activate(ArtifactVersion version, Goal goal, Activation activation, SubscribedFolder folder)
             throws AgentException, IOException, InterruptedException {
+        // If the version kills a canary, the tracker must already know that it may have switched.
+        if (goal.isCanary() && !status.showAndAwaitReport(goal, complete(goal, State.STAGED, null))) return;
         SubscribedFolder.requireUsable(path, artifact); // the download may have taken hours
         if (subscription.onUpdate() != null) status.show(goal, complete(goal, State.STAGED, "the hook is running"));
         activation.activate(version.number(), goal);
-        FolderRecord.Failure ofHook = folder.state().failure();
-        if (ofHook == null)
-            context.notices().accept(Advice.of(version.reference() + " is live in " + folder.current()));
-        else fail(goal, ofHook.explanation());
+        failure = folder.state().failure();
     }
 
     private void showOutcome(Goal goal, SubscribedFolder folder, KeptVersions versions)
             throws AgentException, IOException, InterruptedException {
         ArtifactVersion version = goal.version();
         if (!folder.isLive(version)) {
-            status.show(
-                    goal,
-                    goal.isHalted()
-                            ? SubscriberProgress.waiting("the rollout is halted")
-                            : complete(goal, State.STAGED, null));
+            String halt =
+                    "the rollout is halted" + (folder.state().live() == null ? ", and " + firstVersion.problem() : "");
+            status.show(goal, goal.isHalted() ? SubscriberProgress.waiting(halt) : complete(goal, State.STAGED, null));
             return;
         }
         Changes left = versions.checkLive(version, status.isLive(), downloaderOf(version));
@@ -298,10 +316,7 @@ final class Follower {
 
     private void fail(Goal goal, Advice reason) {
         failure = FolderRecord.Failure.of(goal.counter(), goal.attempt(), subscription, reason);
-        context.notices()
-                .accept(Advice.of("the update of " + path + " to "
-                                + goal.version().reference() + " failed: ")
-                        .and(reason));
+        context.notices().accept(Reasons.updateFailed(path, goal.version().reference(), reason));
         status.show(goal, SubscriberProgress.failed(reason));
     }
 

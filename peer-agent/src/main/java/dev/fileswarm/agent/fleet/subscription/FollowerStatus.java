@@ -21,13 +21,15 @@ final class FollowerStatus {
      * @param goal null while the tag is unknown
      * @param refused the tracker's last assignment if it failed verification; the progress then says why
      * @param importedBytes what has come from other sites since the goal's tag move
+     * @param readyVersion the last good version, if the machine is ready with it until its turn
      */
     record Snapshot(
             @Nullable Goal goal,
             @Nullable Assignment refused,
             SubscriberProgress progress,
             List<Leftover> leftovers,
-            long importedBytes) {}
+            long importedBytes,
+            @Nullable Long readyVersion) {}
 
     private final Runnable onChange;
 
@@ -63,6 +65,17 @@ final class FollowerStatus {
     @GuardedBy("this")
     private @Nullable String restoring;
 
+    /** The version whose hook is running; null for none. */
+    @GuardedBy("this")
+    private @Nullable Long hookVersion;
+
+    @GuardedBy("this")
+    private @Nullable Long readyVersion;
+
+    /** What the tracker has acknowledged last. */
+    @GuardedBy("this")
+    private @Nullable Snapshot reported;
+
     /**
      * Starts without a goal.
      *
@@ -78,7 +91,13 @@ final class FollowerStatus {
         // The tracker counts a subscriber as waiting until it has reported on a move.
         boolean isNewMove = next != null && goal != null && next.counter() > goal.counter();
         refused = null;
-        if (next == null || goal == null || !next.isSameTry(goal)) progress = SubscriberProgress.waiting(null);
+        if (next == null || goal == null || !next.isSameTry(goal)) {
+            // In batches the tracker names the hook. It would take a reason to mean that the hook's place is free.
+            boolean namesHook = hookVersion != null && next != null && !next.isInBatches();
+            progress =
+                    SubscriberProgress.waiting(namesHook ? "the hook of v" + hookVersion + " is still running" : null);
+            readyVersion = null;
+        }
         if (next == null || goal == null || next.counter() != goal.counter()) importedBytes = 0;
         goal = next;
         isNew = true;
@@ -104,6 +123,34 @@ final class FollowerStatus {
 
     synchronized void endRestoring() {
         restoring = null;
+    }
+
+    synchronized void showHook(@Nullable Long version) {
+        hookVersion = version;
+    }
+
+    synchronized void showReady(Goal pursued, long lastGood) {
+        if (goal != null && goal.isSameTry(pursued)) readyVersion = lastGood;
+    }
+
+    synchronized boolean undoes(FolderRecord.Switch change) {
+        return goal != null && goal.undoes(change);
+    }
+
+    synchronized void markReported(Snapshot acknowledged) {
+        reported = acknowledged;
+        notifyAll();
+    }
+
+    /** Shows a state, and waits until the tracker has acknowledged it. Returns false if the goal has to be taken up anew. */
+    synchronized boolean showAndAwaitReport(Goal pursued, SubscriberProgress next) throws InterruptedException {
+        show(pursued, next);
+        onChange.run();
+        while (isNewest(pursued) && !isNew) {
+            if (reported != null && pursued.equals(reported.goal()) && next.equals(reported.progress())) return true;
+            wait();
+        }
+        return false;
     }
 
     synchronized void showLeftovers(List<Leftover> next) {
@@ -194,6 +241,7 @@ final class FollowerStatus {
                 refused,
                 refused == null ? progress : SubscriberProgress.failed(refusal),
                 leftovers,
-                importedBytes);
+                importedBytes,
+                goal == null || goal.maySwitch() ? null : readyVersion);
     }
 }

@@ -1,7 +1,10 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.tracker.Assignment;
+import dev.fileswarm.agent.tracker.SignedTag;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -9,15 +12,68 @@ import org.jspecify.annotations.Nullable;
  * An assignment whose signatures have been verified.
  *
  * @param counter with {@code attempt}, identifies the try; a failure holds until one of them changes
- * @param fallback the signed previous version while the rollout is halted or paused; otherwise null
+ * @param attributes those of the move
+ * @param fallback the signed last good version, if this machine may need it before the release; otherwise null
  */
 record Goal(
         ArtifactVersion version,
         long counter,
         int attempt,
         boolean maySwitch,
-        boolean isHalted,
+        String phase,
+        Map<String, String> attributes,
         @Nullable ArtifactVersion fallback) {
+
+    static Goal of(Assignment assignment, ArtifactVersion version, @Nullable ArtifactVersion fallback) {
+        return new Goal(
+                version,
+                assignment.move().counter(),
+                assignment.attempt(),
+                assignment.maySwitch(),
+                assignment.phase(),
+                assignment.move().attributes(),
+                fallback);
+    }
+
+    /** A goal that nothing holds back. */
+    static Goal released(ArtifactVersion version, long counter) {
+        return new Goal(version, counter, 0, /* maySwitch= */ true, "released", Map.of(), null);
+    }
+
+    boolean isHalted() {
+        return phase.equals("halted");
+    }
+
+    /** Whether the rollout stands still until a person acts. */
+    boolean isHeld() {
+        return isHalted() || phase.equals("paused");
+    }
+
+    boolean isCanary() {
+        return maySwitch && phase.equals("canary");
+    }
+
+    boolean isInBatches() {
+        return attributes.containsKey("batch");
+    }
+
+    /** Only a rollback with a strategy is marked. */
+    boolean isRollback() {
+        return attributes.containsKey(SignedTag.ROLLBACK);
+    }
+
+    /** Whether this is a later move than that of a switch, and goes back from its version. */
+    boolean undoes(FolderRecord.Switch change) {
+        Long target = change.to();
+        return counter > Math.abs(change.counter())
+                && target != null
+                && (version.number() < target || (isRollback() && version.number() != target));
+    }
+
+    /** The try with which a machine starts on the fallback. Its counter is negated, so that its failure never counts for the move. */
+    Goal startingWith(ArtifactVersion lastGood) {
+        return new Goal(lastGood, -counter, attempt, /* maySwitch= */ true, phase, attributes, null);
+    }
 
     boolean isSameTry(Goal other) {
         return counter == other.counter && attempt == other.attempt;
@@ -25,7 +81,7 @@ record Goal(
 
     /** Whether the version should be downloaded now. */
     boolean needs(ArtifactVersion candidate) {
-        return isSame(fallback, candidate) || (!isHalted && isSame(version, candidate));
+        return isSame(fallback, candidate) || (!isHalted() && isSame(version, candidate));
     }
 
     private static boolean isSame(@Nullable ArtifactVersion needed, ArtifactVersion candidate) {

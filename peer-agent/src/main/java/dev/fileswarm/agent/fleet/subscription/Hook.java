@@ -17,21 +17,28 @@ import org.jspecify.annotations.Nullable;
 /** Runs a subscription's command after a switch. What the publisher chose reaches the command only as environment variables. */
 final class Hook {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration STOP_NOTICE_TIMEOUT = Duration.ofSeconds(3);
+
+    // How long a failed hook waits to see whether the agent is being stopped too.
+    private static final Duration GRACE = Duration.ofMillis(300);
+    private static final Duration GRACE_AFTER_SIGNAL = Duration.ofSeconds(3);
+    private static final Duration GRACE_IN_SHUTDOWN = Duration.ofMinutes(5);
 
     private final Subscription subscription;
     private final Reference reference;
-    private final BooleanSupplier isStopping;
+    private final FollowerStatus status;
+    private final BooleanSupplier isShuttingDown;
 
     /**
      * Prepares the hook of one artifact.
      *
-     * @param isStopping ends a running command when it becomes true
+     * @param status ends a running command by a stop or a rollback
+     * @param isShuttingDown whether the machine is
      */
-    Hook(Subscription subscription, Reference reference, BooleanSupplier isStopping) {
+    Hook(Subscription subscription, Reference reference, FollowerStatus status, BooleanSupplier isShuttingDown) {
         this.subscription = subscription;
         this.reference = reference;
-        this.isStopping = isStopping;
+        this.status = status;
+        this.isShuttingDown = isShuttingDown;
     }
 
     /**
@@ -43,17 +50,20 @@ final class Hook {
         String command = subscription.onUpdate();
         Long version = change.to();
         if (command == null || version == null) return Optional.empty();
+        status.showHook(version);
         try {
             if (!change.isRevert()) Files.deleteIfExists(folder.hookLog());
             HookLog log = new HookLog(folder.hookLog());
-            HookProcess process = start(command, folder, version, change.from(), log);
-            Optional<String> problem = await(process, log);
+            HookProcess process = start(command, folder, version, change.keepsLink() ? null : change.from(), log);
+            Optional<String> problem = await(process, change, log);
             if (problem.isEmpty()) return problem;
             String output = log.tail();
             if (!change.isRevert()) process.terminate(); // nothing of the failed version may act after the revert
             return Optional.of("the hook " + problem.get() + (output.isEmpty() ? "" : ": " + output));
         } catch (IOException e) {
             return Optional.of("the hook could not be run: " + e.getMessage());
+        } finally {
+            status.showHook(null);
         }
     }
 
@@ -81,12 +91,14 @@ final class Hook {
         return new HookProcess(builder);
     }
 
-    private Optional<String> await(HookProcess run, HookLog log) throws IOException, InterruptedException {
+    private Optional<String> await(HookProcess run, FolderRecord.Switch change, HookLog log)
+            throws IOException, InterruptedException {
         Process process = run.shell();
         long startNanos = System.nanoTime();
         try {
             while (!process.waitFor(POLL_INTERVAL)) {
-                if (isStopping.getAsBoolean()) throw new CancellationException("the subscription stops");
+                if (status.isStopping()) throw new CancellationException("the subscription stops");
+                if (!change.isRevert() && status.undoes(change)) return Optional.of("was ended by a rollback");
                 if (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos)
                         >= subscription.hookTimeoutSeconds()) {
                     return Optional.of("timed out after " + subscription.hookTimeoutSeconds() + " s");
@@ -97,20 +109,19 @@ final class Hook {
             if (process.isAlive()) run.terminate();
         }
         if (process.exitValue() == 0) return Optional.empty();
-        // Ctrl-C or a service manager may signal the command together with the agent. That is no failure of the
-        // version.
-        if (wasSignalled(process) && stopsSoon()) throw new CancellationException("the agent stops");
+        // Whatever stops the agent may reach the hook or its service first. That is no failure of the version.
+        if (stopsWithin(graceFor(process))) throw new CancellationException("the agent stops");
         return Optional.of("exited with status " + process.exitValue());
     }
 
-    private static boolean wasSignalled(Process process) {
-        return process.exitValue() > 128;
+    private Duration graceFor(Process failed) {
+        if (isShuttingDown.getAsBoolean()) return GRACE_IN_SHUTDOWN;
+        return failed.exitValue() > 128 ? GRACE_AFTER_SIGNAL : GRACE;
     }
 
-    private boolean stopsSoon() throws InterruptedException {
+    private boolean stopsWithin(Duration grace) throws InterruptedException {
         long startNanos = System.nanoTime();
-        while (!isStopping.getAsBoolean() && System.nanoTime() - startNanos < STOP_NOTICE_TIMEOUT.toNanos())
-            Thread.sleep(POLL_INTERVAL);
-        return isStopping.getAsBoolean();
+        while (!status.isStopping() && System.nanoTime() - startNanos < grace.toNanos()) Thread.sleep(POLL_INTERVAL);
+        return status.isStopping();
     }
 }

@@ -28,6 +28,9 @@ import java.util.function.Consumer;
 final class KeptVersions {
     /** Runs the parts of staging that wait for other peers. */
     interface Downloader {
+        /** Says how long to wait for a source. */
+        FetchOptions options();
+
         /**
          * Returns the result of the task.
          *
@@ -111,6 +114,14 @@ final class KeptVersions {
             if (files == null && wasChecked && Files.exists(folder.rootOf(version))) return Changes.NONE;
         }
         return complete(live, version, /* isLive= */ true, downloader);
+    }
+
+    /** Whether no file of a kept version is known to be missing or edited. */
+    boolean isIntact(ArtifactVersion kept) throws IOException, InterruptedException {
+        try (VersionFiles files =
+                store.filesOf(folder.state().find(kept.number()).orElseThrow())) {
+            return files == null || files.changes().isEmpty();
+        }
     }
 
     /** Restores what is missing in the version that the machine stays on while the tag points to another. */
@@ -233,7 +244,7 @@ final class KeptVersions {
             throws AgentException, IOException, InterruptedException {
         String file = null;
         if (wanted.files() == 1) {
-            try (TreeIndex index = TreeIndex.open(store.indexOf(wanted, FetchOptions.DEFAULT, downloader))) {
+            try (TreeIndex index = TreeIndex.open(store.indexOf(wanted, downloader.options(), downloader))) {
                 if (index.isSingleFile()) file = index.files().iterator().next().path();
             }
         }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +28,15 @@ final class KnownFolders {
     /** Changed under the lock of this object. It is read without, so that a hung disk blocks only its own subscription. */
     private final Set<String> folders = new ConcurrentSkipListSet<>();
 
+    /** The folders of artifacts that existed before this home subscribed to them, so that its hook has not run there. */
+    private final Set<Path> inherited = ConcurrentHashMap.newKeySet();
+
+    /** Release 0.2.0 did not record its folders. */
+    private final boolean hasUnrecordedFolders;
+
     KnownFolders(Path home) {
         this.file = home.resolve("subscribed-folders.json");
+        this.hasUnrecordedFolders = !Files.exists(file) && SubscriptionList.wasSaved(home);
         try {
             if (Files.exists(file))
                 folders.addAll(JSON.readerForListOf(String.class).<List<String>>readValue(Files.readAllBytes(file)));
@@ -39,6 +47,24 @@ final class KnownFolders {
 
     boolean hasLostState(Subscription subscription) {
         return folders.contains(subscription.folder()) && !Files.isDirectory(marker(subscription));
+    }
+
+    /** Looks for versions that another home has left. Call it before the folder is set up. */
+    void findInherited(Subscription subscription) {
+        if (hasUnrecordedFolders || subscription.onUpdate() == null || folders.contains(subscription.folder())) return;
+        Followers.knownArtifacts(subscription).forEach(name -> inherited.add(subscription.folderOf(name)));
+    }
+
+    boolean isInherited(Path folder) {
+        return inherited.contains(folder);
+    }
+
+    /** Discards what another home has recorded about its hook. An unfinished switch stays, and runs the hook when it is resumed. */
+    void adopt(SubscribedFolder folder) throws IOException {
+        if (!isInherited(folder.path())) return;
+        if (folder.state().pending() == null)
+            folder.save(folder.state().failed(null).liveAt(null));
+        inherited.remove(folder.path());
     }
 
     /** Sets the folder up, unless it is known. */

@@ -13,9 +13,11 @@ public final class LiveVersion {
 
     /** The version whose hook succeeded last. Unlike the target of {@code current}, it does not change while a hook runs. */
     public static Optional<Long> of(SubscriptionStatus status) {
-        Path folder = Path.of(status.folder());
-        if (status.liveVersion() == null || !Files.exists(folder.resolve(SubscribedFolder.CURRENT)))
-            return Optional.empty();
+        return status.liveVersion() == null ? Optional.empty() : in(Path.of(status.folder()));
+    }
+
+    static Optional<Long> in(Path folder) {
+        if (!Files.exists(folder.resolve(SubscribedFolder.CURRENT))) return Optional.empty();
         try {
             return SubscribedFolder.read(folder).map(FolderRecord::live);
         } catch (AgentException | IOException unreadable) {

@@ -9,8 +9,10 @@ import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.TrackerLoop;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -59,18 +61,23 @@ final class Reporter {
             resentNanos = System.nanoTime();
         }
         Set<SubscriberReport> reports = new HashSet<>();
-        for (Follower follower : followers.all()) reportOf(follower).ifPresent(reports::add);
+        Map<Follower, FollowerStatus.Snapshot> snapshots = new HashMap<>();
+        for (Follower follower : followers.all()) {
+            FollowerStatus.Snapshot snapshot = follower.status().snapshot();
+            snapshots.put(follower, snapshot);
+            reportOf(follower, snapshot).ifPresent(reports::add);
+        }
         List<SubscriberReport> changed =
                 reports.stream().filter(report -> !sent.contains(report)).toList();
         // A request that fails may still have arrived, so the earlier reports that it replaces no longer count as sent.
         sent = sent.stream().filter(reports::contains).collect(Collectors.toSet());
         tracker.report(changed);
         sent = reports;
+        snapshots.forEach((follower, snapshot) -> follower.status().markReported(snapshot));
     }
 
     /** A tracker that was restored from a backup learns from a refusal which version numbers it has forgotten. */
-    private Optional<SubscriberReport> reportOf(Follower follower) throws IOException {
-        FollowerStatus.Snapshot status = follower.status().snapshot();
+    private Optional<SubscriberReport> reportOf(Follower follower, FollowerStatus.Snapshot status) throws IOException {
         Assignment refused = status.refused();
         if (refused != null) {
             return Optional.of(reportOf(follower, refused.move().counter(), refused.attempt(), status.progress())

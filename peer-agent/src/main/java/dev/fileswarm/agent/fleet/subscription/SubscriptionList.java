@@ -151,7 +151,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         for (Subscription subscription : all()) {
             List<ArtifactName> names = Followers.knownArtifacts(subscription);
             if (names.isEmpty()) statuses.add(emptyStatus(subscription, idle));
-            for (ArtifactName name : names) statuses.add(status(subscription, name, null, idle, List.of()));
+            for (ArtifactName name : names) statuses.add(status(subscription, name, null, null, idle, List.of()));
         }
         return statuses;
     }
@@ -160,6 +160,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
             Subscription subscription,
             ArtifactName name,
             @Nullable Long wanted,
+            @Nullable Long ready,
             SubscriberProgress progress,
             List<SubscriptionStatus.Leftover> leftovers) {
         Path folder = subscription.folderOf(name);
@@ -170,6 +171,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 folder.toString(),
                 SubscribedFolder.linkedVersion(folder).orElse(null),
                 wanted,
+                ready,
                 progress,
                 leftovers,
                 hiddenBy(subscription));
@@ -182,6 +184,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 configured.contains(subscription),
                 subscription.reference(),
                 subscription.folder(),
+                null,
                 null,
                 null,
                 progress,

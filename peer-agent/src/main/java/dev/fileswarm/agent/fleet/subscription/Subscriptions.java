@@ -84,6 +84,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     /** Starts to follow the subscriptions. A home that has never had one makes no call to the tracker. */
     public synchronized void start() {
         if (isClosed || (list.all().isEmpty() && !SubscriptionList.wasSaved(home))) return;
+        list.all().forEach(known::findInherited);
         try {
             follow(list, null);
             if (!SubscriptionList.wasSaved(home)) list.save(home);
@@ -108,6 +109,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         SubscriptionList after = before.with(subscription);
         artifacts.pinOwner(subscription.pattern().owner());
         requireFolder(subscription);
+        known.findInherited(subscription);
         known.setUp(subscription);
         change(after, subscription);
         try {
@@ -239,6 +241,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                 follower.subscription(),
                 follower.reference().name(),
                 goal == null ? null : goal.version().number(),
+                status.readyVersion(),
                 goal == null && status.refused() == null ? withoutGoal : status.progress(),
                 status.leftovers());
     }

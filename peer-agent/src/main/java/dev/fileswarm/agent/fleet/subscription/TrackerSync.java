@@ -146,7 +146,7 @@ final class TrackerSync {
                             .accept(follower.reference(), assignment.move())
                             .withoutCopyCount();
                 stillVerified.put(assignment.move(), version);
-                follower.assign(goal(assignment, version, follower.reference()));
+                follower.assign(goal(assignment, version, follower));
             } catch (AgentException e) {
                 if (e.kind() == AgentException.Kind.INTEGRITY) refuse(follower, assignment, Reasons.of(e));
                 else log.info("{} is not verified yet: {}", follower.reference(), e.getMessage());
@@ -162,14 +162,14 @@ final class TrackerSync {
                     .and(reason));
     }
 
-    private Goal goal(Assignment assignment, ArtifactVersion version, Reference tag) throws IOException {
-        boolean isHalted = assignment.halted();
-        Optional<Reference.Version> previous =
-                isHalted || assignment.paused() ? assignment.move().previous() : Optional.empty();
-        ArtifactVersion fallback =
-                previous.isEmpty() ? null : resolve(new Reference(tag.owner(), tag.name(), previous.get()));
-        return new Goal(
-                version, assignment.move().counter(), assignment.attempt(), assignment.maySwitch(), isHalted, fallback);
+    private Goal goal(Assignment assignment, ArtifactVersion version, Follower follower) throws IOException {
+        boolean needsFallback =
+                assignment.halted() || assignment.paused() || (!assignment.released() && follower.lacksVersion());
+        Optional<Reference.Version> previous = assignment.move().previous().filter(_ -> needsFallback);
+        return Goal.of(
+                assignment,
+                version,
+                previous.isEmpty() ? null : resolve(follower.reference().withSelector(previous.get())));
     }
 
     /** Returns null for a version that has been removed, or fails verification. The machine then stays as it is. */

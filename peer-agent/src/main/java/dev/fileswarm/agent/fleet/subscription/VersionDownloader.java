@@ -4,6 +4,7 @@ import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchHandle;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import java.io.IOException;
@@ -19,9 +20,13 @@ final class VersionDownloader implements KeptVersions.Downloader {
     /** Every download waits briefly while it connects to its sources. */
     private static final Duration STALLED_AFTER = Duration.ofSeconds(3);
 
+    /** For a version that the caller can do without for now. */
+    static final FetchOptions IF_AVAILABLE = FetchOptions.givingUpAfter(10);
+
     private final ArtifactVersion version;
     private final FollowerStatus status;
     private final Semaphore slots;
+    private final FetchOptions options;
     private final AtomicBoolean hasSlot = new AtomicBoolean();
     private volatile long advancedNanos;
     private volatile long doneBytes;
@@ -31,10 +36,16 @@ final class VersionDownloader implements KeptVersions.Downloader {
      *
      * @param slots bounds the downloads of all subscriptions; one that has stalled gives up its slot
      */
-    VersionDownloader(ArtifactVersion version, FollowerStatus status, Semaphore slots) {
+    VersionDownloader(ArtifactVersion version, FollowerStatus status, Semaphore slots, FetchOptions options) {
         this.version = version;
         this.status = status;
         this.slots = slots;
+        this.options = options;
+    }
+
+    @Override
+    public FetchOptions options() {
+        return options;
     }
 
     @Override

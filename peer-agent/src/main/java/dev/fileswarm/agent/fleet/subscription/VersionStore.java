@@ -68,7 +68,7 @@ final class VersionStore {
     VersionFiles unrecordedFilesOf(ArtifactVersion wanted, Version version, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         return VersionFiles.unrecorded(
-                indexOf(wanted, FetchOptions.DEFAULT, downloader), folder.rootOf(version), contents);
+                indexOf(wanted, downloader.options(), downloader), folder.rootOf(version), contents);
     }
 
     /** Fetches the index of a version, and returns its file. */
@@ -99,7 +99,7 @@ final class VersionStore {
             throws AgentException, IOException, InterruptedException {
         String basePath = base.map(other -> folder.rootOf(other).toString()).orElse(null);
         TreeRequest tree = tree(wanted, List.of()).withHardLinks(new TreeRequest.HardLinks(basePath));
-        FetchRequest request = request(wanted, tree, folder.rootOf(version), FetchOptions.DEFAULT);
+        FetchRequest request = request(wanted, tree, folder.rootOf(version), downloader.options());
         try (VersionFiles recorded = base.isEmpty() ? null : filesOf(base.get())) {
             if (basePath != null && recorded == null) request = request.withReuse(List.of(basePath));
         }

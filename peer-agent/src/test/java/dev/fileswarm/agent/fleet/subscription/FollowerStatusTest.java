@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FollowerStatusTest {
     @Test
     void a_restoration_counts_as_waiting_only_after_an_attempt_has_failed(@TempDir Path folder) throws Exception {
-        Goal goal = new Goal(publish(folder), 1, 0, true, false, null);
+        Goal goal = Goal.released(publish(folder), 1);
         FollowerStatus status = new FollowerStatus(() -> {});
         status.assign(goal);
         status.awaitGoal(Duration.ZERO);
@@ -35,9 +35,9 @@ class FollowerStatusTest {
         ArtifactVersion version = publish(folder);
         AtomicInteger reports = new AtomicInteger();
         FollowerStatus status = new FollowerStatus(reports::incrementAndGet);
-        status.assign(new Goal(version, 1, 0, true, false, null));
+        status.assign(Goal.released(version, 1));
         reports.set(0);
-        Goal next = new Goal(version, 2, 0, true, false, null);
+        Goal next = Goal.released(version, 2);
 
         status.assign(next);
         status.awaitGoal(Duration.ZERO);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentException;
@@ -52,7 +53,7 @@ final class LiveWait {
                 List<SubscriptionStatus> statuses = awaited();
                 statuses.forEach(LiveWait::requireNotFailed);
                 Optional<SubscriptionStatus> pending = statuses.stream()
-                        .filter(status -> status.progress().state() != State.LIVE)
+                        .filter(status -> status.progress().state() != State.LIVE && status.readyVersion() == null)
                         .findFirst();
                 if (pending.isEmpty()) {
                     statuses.forEach(this::tellLive);
@@ -108,5 +109,9 @@ final class LiveWait {
 
     private void tellLive(SubscriptionStatus status) {
         output.done(status.artifact() + " is live at v" + status.liveVersion() + " in " + status.folder() + "/current");
+        if (status.progress().state() != State.LIVE)
+            output.note(Advice.of("that is the last good version; v" + status.wantedVersion()
+                            + " is not released yet, and follows in this machine's turn: ")
+                    .command("rollout status " + ShellWord.of(status.artifact())));
     }
 }

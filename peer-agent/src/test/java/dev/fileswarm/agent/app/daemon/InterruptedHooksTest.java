@@ -1,0 +1,44 @@
+package dev.fileswarm.agent.app.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The hook of v2 never returns. */
+class InterruptedHooksTest extends SubscriberFixture {
+    @BeforeEach
+    void hangInTheHook() throws Exception {
+        subscribe(2, HOOK + "; [ $FILESWARM_VERSION != v2 ] || sleep 600");
+        rollOut("one");
+        push("two");
+        tracker.release(APP);
+        TestAgent.until("the hook", () -> hookRuns().size() == 2);
+    }
+
+    @Test
+    void the_second_interruption_restores_the_former_version() throws Exception {
+        restartBen();
+        TestAgent.until("the second run", () -> hookRuns().size() == 3);
+        restartBen();
+
+        assertThat(await(State.FAILED, 2).progress().reason()).contains("interrupted twice");
+        assertThat(hookRuns()).containsExactly("v1", "v2 v1", "v2 v1", "v1 v2");
+        assertThat(current()).isEqualTo("one");
+    }
+
+    @Test
+    void a_newer_version_waits_for_the_hook_and_a_rollback_ends_it() throws Exception {
+        push("three");
+        tracker.release(APP);
+        assertThat(await(State.WAITING, 3).progress().reason()).isEqualTo("the hook of v2 is still running");
+
+        agents.agent("anna").trees().tag(APP + ":v1", "latest", false);
+        tracker.release(APP);
+
+        await(State.LIVE, 1);
+        assertThat(hookRuns()).containsExactly("v1", "v2 v1", "v1 v2");
+        assertThat(agents.running("ben").lines).anyMatch(line -> line.contains("ended by a rollback"));
+    }
+}
