@@ -118,6 +118,11 @@ public final class SystemAccount {
         builder.environment().clear();
         builder.environment().putAll(environment(tools.environment(), installation));
         String word = GlobalOptions.commandWord(arguments);
+        if ("subscribe".equals(word))
+            builder.environment()
+                    .put(
+                            PolkitRule.VARIABLE,
+                            PolkitRule.find(Path.of("/"), NAME).name());
         // These commands would otherwise silently use another hub, or no proxy.
         if ("import".equals(word) || "gateway".equals(word)) {
             tools.environment().forEach((name, value) -> {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.cli.command.service.PolkitRule;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -27,6 +28,7 @@ final class HookAdvice {
                     : Optional.empty();
         }
         if (account.equals("root") || !SYSTEM_UNIT.matcher(hook).find()) return Optional.empty();
+        if (PolkitRule.of(account, environment) != PolkitRule.MISSING) return Optional.empty();
         return Optional.of("the hook runs as " + account + ", which needs a polkit rule to control a system unit"
                 + " (docs/guides/fleet.md); for a unit of that account, write systemctl --user");
     }

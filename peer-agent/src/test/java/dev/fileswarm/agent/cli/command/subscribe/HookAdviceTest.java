@@ -26,7 +26,7 @@ class HookAdviceTest {
         "nvidia-smi && pgrep inference, fileswarm, true, "
     })
     void a_hook_that_needs_more_rights_gets_advice(String hook, String account, boolean isService, String expected) {
-        Map<String, String> environment = new HashMap<>(Map.of("USER", account));
+        Map<String, String> environment = new HashMap<>(Map.of("USER", account, "FILESWARM_POLKIT_RULE", "MISSING"));
         if (isService) environment.put("FILESWARM_SERVICE", "fileswarm-agent.service");
 
         Optional<String> advice = HookAdvice.of(hook, environment);
@@ -36,10 +36,16 @@ class HookAdviceTest {
     }
 
     @Test
+    void an_account_that_may_have_its_rule_gets_no_advice() {
+        assertThat(HookAdvice.of("systemctl restart app", Map.of("USER", "ben", "FILESWARM_POLKIT_RULE", "POSSIBLE")))
+                .isEmpty();
+    }
+
+    @Test
     void subscribe_warns_and_still_subscribes(@TempDir Path folder) throws Exception {
         AgentHomes homes = new AgentHomes(folder);
         try {
-            CommandLineRunner ben = homes.online("ben").with("USER", "ben");
+            CommandLineRunner ben = homes.online("ben").with("USER", "ben").with("FILESWARM_POLKIT_RULE", "MISSING");
 
             var ran = ben.run("subscribe", "ben/model", "--into", "srv", "--on-update", "systemctl reload inference");
 
