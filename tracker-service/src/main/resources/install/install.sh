@@ -109,7 +109,7 @@ check_platform() {
     [ "$(uname -s)" = Linux ] || fail "the tracker's archives are for Linux, and this is $(uname -s)" "$without_runtime"
     getconf GNU_LIBC_VERSION >/dev/null 2>&1 ||
         fail "the bundled Java runtime needs glibc, and this system has another C library, such as musl" "$without_runtime"
-    for tool in curl tar gzip sha256sum; do
+    for tool in curl tar gzip sha256sum sync; do
         has "$tool" || fail "$tool is not installed" "install it and run this line again"
     done
 }
@@ -189,6 +189,29 @@ create_staging() {
     if ! mkdir -p "$prefix/lib" "$prefix/bin" || [ ! -w "$prefix/bin" ] || ! staging=$(mktemp -d "$prefix/lib/.fileswarm.XXXXXX"); then
         fail "cannot write to $prefix" "choose another --prefix"
     fi
+    # A power cut leaves a staging folder behind. A recent one may belong to another machine that shares this prefix.
+    find "$prefix/lib/" -maxdepth 1 -type d -name '.fileswarm.??????' -mtime +0 -exec rm -rf {} + 2>/dev/null || true
+}
+
+# A rename can reach the disk before the files do, and a power cut then leaves them empty. Some file systems cannot sync folders.
+replace_target() {
+    if has find; then find "$staging/new" -type f -exec sync {} +; else sync; fi ||
+        fail "cannot write $archive to the disk" "check the free space in $prefix"
+    find "$staging/new" -type d -exec sync {} + 2>/dev/null || true
+    if [ ! -e "$target" ]; then
+        mv -T "$staging/new" "$target"
+    elif ! "$staging/new/lib/swap" "$target" 2>/dev/null; then
+        mv -T "$target" "$staging/previous"
+        mv -T "$staging/new" "$target"
+    fi
+    [ "$(readlink "$launcher")" = "$target/bin/fileswarm" ] || ln -sfn "$target/bin/fileswarm" "$launcher"
+    sync "$prefix/lib" "$prefix/bin" 2>/dev/null || true
+}
+
+# Whether the tracker's archive is installed and undamaged. An archive has no empty files.
+is_current() {
+    [ "$(cat "$target/$stamp" 2>/dev/null)" = "$sum" ] && [ -z "$(find "$target" -type f -empty 2>/dev/null)" ] &&
+        "$launcher" --version >/dev/null 2>&1
 }
 
 install_archive() (
@@ -204,9 +227,7 @@ install_archive() (
     "$staging/new/bin/fileswarm" --version >/dev/null || fail "the agent does not run on this machine" \
         "check that $prefix is not mounted noexec, or $without_runtime"
     printf '%s\n' "$sum" >"$staging/new/$stamp"
-    if [ -e "$target" ]; then mv -T "$target" "$staging/previous"; fi
-    mv -T "$staging/new" "$target"
-    ln -sfn "$target/bin/fileswarm" "$launcher"
+    replace_target
 )
 
 create_account() {
@@ -264,8 +285,8 @@ main() {
     if [ -n "$service" ]; then check_service; fi
     check_target
     choose_archive
-    installed=$(cat "$target/$stamp" 2>/dev/null || true)
-    if [ "$installed" = "$sum" ] && [ -x "$launcher" ]; then
+    if [ -e "$target" ]; then installed=yes; else installed=; fi
+    if is_current; then
         say "${archive%.tar.gz} is already installed in $target"
     else
         install_archive

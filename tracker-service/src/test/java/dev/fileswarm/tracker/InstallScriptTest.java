@@ -146,6 +146,54 @@ class InstallScriptTest {
     }
 
     @Test
+    void a_version_is_on_the_disk_before_it_gets_its_name_and_the_name_before_the_former_is_deleted() throws Exception {
+        succeed(line);
+        packageAgent(RECORDING_AGENT + "\n# upgraded");
+        for (String tool : List.of("sync", "mv", "rm"))
+            machine.replace(tool, "for path; do echo \"" + tool + " ${path##*/}\"; done >>\"$CALLS\"; real \"$@\"");
+
+        succeed(line);
+
+        for (String file : List.of("fileswarm", ".archive-sha256", "bin", "new"))
+            assertThat(machine.calls())
+                    .containsSubsequence("sync " + file, "mv previous", "mv new", "sync lib", "rm -rf");
+    }
+
+    @Test
+    void a_version_that_the_disk_does_not_take_is_not_installed() throws Exception {
+        succeed(line);
+        packageAgent(RECORDING_AGENT + "\n# upgraded");
+        machine.replace("sync", "exit 1");
+
+        assertFailsWithoutTrace(line, 1, "to the disk");
+        assertThat(machine.home().resolve(".local/bin/fileswarm")).content().doesNotContain("# upgraded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bin/fileswarm, ''", "bin/fileswarm, exit 134", ".archive-sha256, ''"})
+    void a_damaged_installation_is_replaced_and_its_service_restarted(String file, String text) throws Exception {
+        succeed(line);
+        Files.writeString(machine.home().resolve(".local/lib/fileswarm").resolve(file), text);
+
+        succeed(line);
+
+        assertThat(machine.home().resolve(".local/bin/fileswarm")).content().contains(RECORDING_AGENT);
+        assertThat(machine.calls()).contains("service restart");
+    }
+
+    @Test
+    void the_staging_folder_of_an_interrupted_run_is_removed_after_a_day() throws Exception {
+        succeed("mkdir -p .local/lib && cd .local/lib && mkdir .fileswarm.former .fileswarm.recent"
+                + " && touch -d '2 days ago' .fileswarm.former");
+
+        succeed(line);
+
+        assertThat(machine.files())
+                .contains(".local/lib/.fileswarm.recent")
+                .doesNotContain(".local/lib/.fileswarm.former");
+    }
+
+    @Test
     void options_choose_name_prefix_and_service() throws Exception {
         machine.replace("systemctl", "exit 0");
 

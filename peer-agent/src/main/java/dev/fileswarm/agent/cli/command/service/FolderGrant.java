@@ -77,13 +77,13 @@ record FolderGrant(Path root, UserPrincipal account) {
         Path dropIn = root.resolve("etc/systemd/system")
                 .resolve(SystemAccount.UNIT + ".d")
                 .resolve("subscriptions.conf");
-        String text = Files.exists(dropIn)
+        String text = Files.exists(dropIn) && Files.size(dropIn) > 0
                 ? Files.readString(dropIn)
                 : "# Written by: fileswarm --system subscribe\n[Service]\n";
         String line = UnitSyntax.writablePath(folder);
         if (text.contains(line)) return false;
         create(Objects.requireNonNull(dropIn.getParent()));
-        Files.writeString(dropIn, text + line);
+        UnitFiles.write(dropIn, text + line);
         return true;
     }
 

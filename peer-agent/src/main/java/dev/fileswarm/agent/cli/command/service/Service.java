@@ -44,10 +44,11 @@ final class Service {
         unit.enableManager();
         if (isOutdated) {
             Files.createDirectories(unit.file().getParent());
-            Files.writeString(unit.file(), Unit.MARKER + unit.definition());
+            UnitFiles.write(unit.file(), Unit.MARKER + unit.definition());
         }
         systemctl.reload();
         systemctl.enable();
+        UnitFiles.forceLinks(unit);
         if (!systemctl.isBooted()) {
             owner.output()
                     .warn(
@@ -96,7 +97,10 @@ final class Service {
     }
 
     private boolean isOwnFile() throws IOException {
-        return Files.isRegularFile(unit.file()) && Files.readString(unit.file()).startsWith(Unit.MARKER);
+        if (!Files.isRegularFile(unit.file())) return false;
+        String text = Files.readString(unit.file());
+        // A power cut can leave the file of an earlier release empty. Above a package's unit, an empty file is a mask.
+        return text.startsWith(Unit.MARKER) || (text.isEmpty() && !unit.isProvided());
     }
 
     /** Returns whether the unit file needs to be written. One that an administrator wrote is used as it is. */

@@ -50,6 +50,17 @@ class FolderGrantTest {
     }
 
     @Test
+    void exemptions_that_a_power_cut_left_empty_are_replaced_by_a_rename() throws IOException {
+        Files.createDirectories(dropIn.getParent());
+        Path former = Files.createLink(root.resolve("former"), Files.createFile(dropIn));
+
+        grant.grant(root.resolve("usr/model"));
+
+        assertThat(dropIn).content().contains("[Service]\nReadWritePaths=");
+        assertThat(former).isEmptyFile();
+    }
+
+    @Test
     void a_folder_below_a_home_that_is_a_link_is_exempted_by_its_real_path() throws IOException {
         Path real = Files.createDirectories(root.resolve("var/home")).toRealPath();
         Files.createSymbolicLink(root.resolve("home"), real);

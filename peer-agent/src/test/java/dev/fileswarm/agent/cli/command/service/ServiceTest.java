@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,6 +94,20 @@ class ServiceTest {
 
     private void giveName() throws IOException {
         invocation.config().set("name", "alice");
+    }
+
+    @Test
+    void a_unit_that_a_power_cut_left_empty_is_replaced_by_a_rename() throws Exception {
+        giveName();
+        SystemUnit unit = systemUnit();
+        Files.createDirectories(unit.file().getParent());
+        Path former = Files.createLink(folder.resolve("former"), Files.createFile(unit.file()));
+
+        new Service(unit, invocation).install();
+
+        assertThat(unit.file()).content().contains("ExecStart=");
+        assertThat(Files.getPosixFilePermissions(unit.file())).contains(PosixFilePermission.OTHERS_READ);
+        assertThat(former).isEmptyFile();
     }
 
     @Test
