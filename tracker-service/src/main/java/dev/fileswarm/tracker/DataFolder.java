@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -15,9 +17,13 @@ import java.util.Set;
 
 /** The folder of a tracker, and files in it that nobody else may read. */
 record DataFolder(Path path) {
+    private static final int SETGID_AND_GROUP = 02070;
+    private static final int OTHERS_WRITE = 0002;
+
     static DataFolder open(Path path) {
         try {
             create(path);
+            undoFsGroup(path);
             refuseIfOthersCanWrite(path);
             if (Files.isWritable(path)) return new DataFolder(path);
             throw StartFailure.failed("the data folder " + path + " is not writable; choose another with --data");
@@ -36,13 +42,33 @@ record DataFolder(Path path) {
         Files.createDirectory(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
+    /** Whenever Kubernetes mounts a volume for a pod with fsGroup, it gives each folder setgid and all rights for that group. */
+    private static void undoFsGroup(Path path) throws IOException {
+        int mode = (int) Files.getAttribute(path, "unix:mode");
+        if ((mode & (SETGID_AND_GROUP | OTHERS_WRITE)) != SETGID_AND_GROUP || !hasOwnData(path)) return;
+        try {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+        } catch (FileSystemException e) {
+            // The folder is another account's, and is refused next.
+        }
+    }
+
+    /** Whether the folder's owner has run a tracker or a store in it. Any other folder may be shared on purpose. */
+    private static boolean hasOwnData(Path path) throws IOException {
+        Path token = path.resolve(OperatorToken.FILE);
+        Path kept = Files.exists(token) ? token : new DataFolder(path).store();
+        return Files.exists(kept)
+                && Files.getOwner(kept, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(path));
+    }
+
     /** Whoever may write to a folder may put files of their own in place of those that are in it. */
     private static void refuseIfOthersCanWrite(Path path) throws IOException {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
         if (permissions.contains(PosixFilePermission.GROUP_WRITE)
                 || permissions.contains(PosixFilePermission.OTHERS_WRITE))
             throw StartFailure.failed("other users can write to the data folder " + path
-                    + " and could replace its keys; run chmod 700 on it, or choose another with --data");
+                    + " and could replace its keys; run chmod 700 on it, or choose a new folder, such as --data "
+                    + path.resolve("tracker"));
     }
 
     Path file(String name) {

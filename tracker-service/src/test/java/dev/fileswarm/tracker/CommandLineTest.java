@@ -125,6 +125,14 @@ class CommandLineTest {
         assertThat(refusal.text()).contains("--data").hasLineCount(1);
     }
 
+    @Test
+    void a_folder_that_a_group_shares_is_refused_and_left_to_the_group() throws IOException {
+        Path shared = Files.setAttribute(Files.createDirectory(folder.resolve("shared")), "unix:mode", 02770);
+        Refusal refusal = run("tracker", "--port", "0", "--management-port", "0", "--data", shared.toString());
+        assertThat(refusal.text()).contains("other users can write", "--data " + shared.resolve("tracker"));
+        assertThat(Files.getPosixFilePermissions(shared)).isEqualTo(PosixFilePermissions.fromString("rwxrwx---"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"rwxrwx---", "rwx----w-", "rwxrwxrwx"})
     void a_data_folder_that_others_can_write_to_is_refused(String permissions) throws IOException {

@@ -17,6 +17,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transfer.Compression;
+import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
@@ -73,6 +74,7 @@ public final class OwnAgent {
             Invocation invocation, PeerName name, PortRange ports, String bind, LimitOptions limits) {
         Home home = invocation.home();
         Config config = invocation.config();
+        home.secretFiles().forEach(FileModes::undoFsGroup);
         config.site(); // fails for an invalid label, which the status reporter would only log
         return new AgentSettings(
                 name,

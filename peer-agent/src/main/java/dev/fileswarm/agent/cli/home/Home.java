@@ -69,6 +69,11 @@ public record Home(Path folder, Path shared) {
         return folder.resolve("session.json");
     }
 
+    /** The files that may hold a secret. */
+    public List<Path> secretFiles() {
+        return List.of(keyFile(), sessionFile(), configFile());
+    }
+
     /** Which cluster of trackers this identity belongs to. */
     public Path clusterFile() {
         return folder.resolve("cluster.json");

@@ -113,6 +113,7 @@ final class IdentityFile {
     }
 
     private static void requirePrivate(Path file) throws IOException {
+        FileModes.undoFsGroup(file);
         if (!FileModes.isOpenToOthers(file)) return;
         FileModes.requireSupported(file.toAbsolutePath().getParent());
         String permissions = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));

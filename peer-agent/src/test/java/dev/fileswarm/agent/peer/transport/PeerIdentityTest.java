@@ -2,6 +2,7 @@ package dev.fileswarm.agent.peer.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,8 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerIdentityTest {
     @TempDir
@@ -52,6 +55,26 @@ class PeerIdentityTest {
         assertThatThrownBy(() -> PeerIdentity.loadOrCreate(file))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("chmod 600 " + file);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0770, 0660", "02770, 0664", "02770, 0640"})
+    void aKeyThatWasNotOpenedByFsGroupIsNotUsed(int folderMode, int keyMode) throws IOException {
+        Path file = folder.resolve("identity.pem");
+        PeerIdentity.loadOrCreate(file);
+        Files.setAttribute(folder, "unix:mode", folderMode);
+        Files.setAttribute(file, "unix:mode", keyMode);
+        assertThatThrownBy(() -> PeerIdentity.loadOrCreate(file)).hasMessageContaining("chmod 600 " + file);
+    }
+
+    @Test
+    void aKeyMayBeASecretThatRootMountsForThePodsGroup() throws IOException {
+        assumeTrue(Files.getOwner(folder).getName().equals("root"), "skipped: a file of root needs root");
+        Path file = folder.resolve("identity.pem");
+        PeerIdentity created = PeerIdentity.loadOrCreate(file);
+        Files.setAttribute(folder, "unix:mode", 02755);
+        Files.setAttribute(file, "unix:mode", 0440);
+        assertThat(PeerIdentity.loadOrCreate(file).key()).isEqualTo(created.key());
     }
 
     @Test

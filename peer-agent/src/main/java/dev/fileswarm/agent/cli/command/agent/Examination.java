@@ -96,7 +96,7 @@ final class Examination {
                     .onTerminal(home.folder() + " does not exist yet");
         }
         FileModes.requireSupported(home.folder());
-        for (Path secret : List.of(home.keyFile(), home.sessionFile(), home.configFile())) {
+        for (Path secret : home.secretFiles()) {
             if (!Files.isRegularFile(secret) || !FileModes.isOpenToOthers(secret)) continue;
             return Finding.wrong(
                     "home", secret + " can be read by others", "it may hold a secret", "chmod 600 " + secret);
