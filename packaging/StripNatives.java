@@ -4,14 +4,14 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Removes the native libraries for other platforms from the jars in a folder: {@code StripNatives FOLDER}. Changes nothing on a
- * platform that it does not know.
+ * Removes the native libraries for other platforms from the jars in a folder: {@code StripNatives FOLDER RUNTIME_LIB}.
+ * Copies zstd's library for this platform to the runtime, from where it loads without a temporary file. Changes nothing on a platform
+ * that it does not know.
  */
 final class StripNatives {
     private static final Pattern NATIVE_LIBRARY = Pattern.compile(".*\\.(so|dll|dylib|jnilib|a)");
@@ -28,15 +28,18 @@ final class StripNatives {
         if (architecture.isEmpty()) return;
         Pattern ours = Pattern.compile(".*/linux[-/](" + architecture + ")/.*");
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(args[0]), "*.jar")) {
-            for (Path jar : jars) strip(jar, ours);
+            for (Path jar : jars) strip(jar, ours, Path.of(args[1]));
         }
     }
 
-    private static void strip(Path jar, Pattern ours) throws IOException {
+    private static void strip(Path jar, Pattern ours, Path runtimeLib) throws IOException {
         try (FileSystem zip = FileSystems.newFileSystem(jar);
                 Stream<Path> entries = Files.walk(zip.getPath("/"))) {
-            List<Path> foreign = entries.filter(entry -> isForeign(entry, ours)).toList();
-            for (Path entry : foreign) Files.delete(entry);
+            for (Path entry : entries.filter(Files::isRegularFile).toList()) {
+                String name = entry.getFileName().toString();
+                if (isForeign(entry, ours)) Files.delete(entry);
+                else if (name.startsWith("libzstd-jni")) Files.copy(entry, runtimeLib.resolve(name));
+            }
         }
     }
 

@@ -43,7 +43,7 @@ add_runtime() {
     say "linking the Java runtime"
     "$java_home/bin/jlink" -J-XX:TieredStopAtLevel=1 "@$root/packaging/jlink.args" --output "$1/runtime" ||
         die "jlink failed. It needs a JDK that has jmods or can link from its run-time image, such as Eclipse Temurin."
-    "$java_home/bin/java" "$root/packaging/StripNatives.java" "$1/lib/agent/lib"
+    "$java_home/bin/java" "$root/packaging/StripNatives.java" "$1/lib/agent/lib" "$1/runtime/lib"
     # Spring needs java.desktop for java.beans, but none of its native code.
     for library in awt fontmanager freetype javajpeg jawt jsound lcms mlib_image splashscreen; do
         rm -f "$1/runtime/lib/lib$library"*

@@ -31,7 +31,10 @@ find_cache() {
 
 # select_cache NAME JAR ARGUMENT...: sets $cache for a command. If there is none, leaves it empty and may start training.
 select_cache() {
-    case ${FILESWARM_JAVA_OPTS:-} in *-XX:AOT* | *-Xshare:*) cache= && return ;; esac
+    # The JVM refuses a cache beside other options for class data sharing, which a file of options may hold too.
+    case $user_options in
+        *-XX:AOT* | *-Xshare:* | *SharedArchive* | *ClassList* | *' @'* | *-XX:VMOptionsFile=* | *-XX:Flags=*) cache= && return ;;
+    esac
     if find_cache "$1" "$2"; then return; fi
     cache=
     shift 2

@@ -14,6 +14,8 @@
 # shellcheck source=caches.sh
 . "$lib/caches.sh"
 
+user_options=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${FILESWARM_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}"
+
 # launch ARGUMENT...: replaces the shell with the tracker or the agent.
 launch() {
     # Java handles non-ASCII arguments and file names only in a UTF-8 locale. The locale that ssh forwards may not exist here.
@@ -28,16 +30,52 @@ launch() {
 launch_tracker() {
     [ -f "$tracker_jar" ] || die "this installation has only the agent. Install the full package to run a tracker."
     select_cache tracker "$tracker_jar" "$@"
+    check_cache tracker "$tracker_jar"
     exec_java tracker '' -jar "$tracker_jar" "$@"
 }
 
 launch_agent() {
     called=$0 # for hints that repeat the command
     [ "$(command -v fileswarm)" != "$0" ] || called=fileswarm
+    locate_home "$@"
     role=$(agent_role "$@")
     if [ "$role" = daemon ]; then select_cache daemon "$agent_jar" "$@"; else select_cache agent "$agent_jar" "$@"; fi
-    set -- "-Dfileswarm.launcher=$launcher" "-Dfileswarm.called=$called" -jar "$agent_jar" "$@"
+    check_cache client "$agent_jar" # both of the agent's profiles have the same heap
+    set -- "-Dfileswarm.launcher=$launcher" "-Dfileswarm.called=$called" "-Dfileswarm.nativeFolder=$home" -jar "$agent_jar" "$@"
+    if find_other_tmp; then set -- "-Djava.io.tmpdir=$other_tmp" "$@"; fi
     if [ "$role" = client ]; then exec_java client '' "$@"; else exec_java transfer "$(machine_options)" "$@"; fi
+}
+
+# check_cache PROFILE JAR: empties $cache if the JVM does not start with it in a heap that the user has sized.
+check_cache() {
+    case ${cache:+$user_options} in
+        *-Xm[nsx]* | *-XX:*Size* | *-XX:*Ratio=*) (exec_trial "$@") </dev/null >/dev/null 2>&1 || cache= ;;
+    esac
+}
+
+# exec_trial PROFILE JAR: replaces the shell with a JVM that only loads the cache.
+exec_trial() {
+    JAVA_TOOL_OPTIONS=$(heap_options "${JAVA_TOOL_OPTIONS:-}") JDK_JAVA_OPTIONS=$(heap_options "${JDK_JAVA_OPTIONS:-}")
+    FILESWARM_JAVA_OPTS=$(heap_options "${FILESWARM_JAVA_OPTS:-}") _JAVA_OPTIONS=$(heap_options "${_JAVA_OPTIONS:-}")
+    exec_java "$1" '' -cp "$2" -version
+}
+
+# heap_options OPTIONS: prints those that shape the heap. Others, such as a debugger or a log file, must not take effect twice.
+heap_options() (
+    set -f
+    for option in $1; do
+        case $option in -Xm* | -XX:*Size* | -XX:*Ratio=* | -XX:*RAM* | -XX:?Use* | -XX:+Unlock*) printf '%s ' "$option" ;; esac
+    done
+)
+
+# Sets $other_tmp to a writable folder if /tmp is none, as in a container with a read-only root. Fails otherwise.
+find_other_tmp() {
+    [ ! -w /tmp ] || return 1
+    case $user_options in *-Djava.io.tmpdir=*) return 1 ;; esac
+    for other_tmp in "${TMPDIR:-}" /var/tmp "$home" /dev/shm; do
+        if [ -d "$other_tmp" ] && [ -w "$other_tmp" ]; then return; fi
+    done
+    return 1
 }
 
 # exec_java PROFILE OPTIONS ARGUMENT...: starts Java with jvm/PROFILE.args. FILESWARM_JAVA_OPTS overrides all other options.
@@ -45,7 +83,7 @@ exec_java() {
     profile=$1 options="$2 ${FILESWARM_JAVA_OPTS:-}"
     shift 2
     collector=$lib/jvm/serial-gc.args
-    case "$profile $options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    case "$profile $user_options" in
         tracker* | *-XX:+Use*GC*) collector= ;; # the JVM refuses to start with two collectors
     esac
     set -f # options may contain the JVM's own patterns
@@ -76,7 +114,7 @@ agent_role() {
             peer | seed | gateway) role=daemon && break ;;
             get | pull | push)
                 # A job with a writer key runs its own agent.
-                if [ -n "${FILESWARM_WRITER_KEY:-}" ] || ! is_agent_running "$@"; then role=transfer; fi
+                if [ -n "${FILESWARM_WRITER_KEY:-}" ] || ! is_agent_running; then role=transfer; fi
                 ;;
             id | verify | import | demo) role=transfer ;;
         esac
@@ -84,8 +122,8 @@ agent_role() {
     echo "$role"
 }
 
-# is_agent_running ARGUMENT...: whether the home that the arguments select has a running agent.
-is_agent_running() (
+# locate_home ARGUMENT...: sets $home to the folder that the arguments select.
+locate_home() {
     home=${FILESWARM_HOME:-${HOME:-}/.fileswarm}
     identity='' previous=''
     for argument; do
@@ -97,6 +135,10 @@ is_agent_running() (
         esac
         previous=$argument
     done
-    pid=$(sed -n 's/.*"pid":\([0-9]*\).*/\1/p' "$home$identity/agent.json" 2>/dev/null)
+    home=$home$identity
+}
+
+is_agent_running() (
+    pid=$(sed -n 's/.*"pid":\([0-9]*\).*/\1/p' "$home/agent.json" 2>/dev/null)
     [ -n "$pid" ] && is_running "$pid" fileswarm-agent
 )

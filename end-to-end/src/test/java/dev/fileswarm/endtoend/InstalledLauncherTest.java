@@ -2,6 +2,7 @@ package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +69,22 @@ class InstalledLauncherTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_package_changes_places_with_an_installed_one_or_stays() throws Exception {
+        useRealJava();
+        Files.delete(agentJar);
+        Files.createSymbolicLink(agentJar, PACKAGING.resolveSibling("peer-agent/target/fileswarm-agent.jar"));
+        Path installed = write(home.resolve("installed/former"), "").getParent();
+        launcher = top.resolve("lib/swap");
+
+        run(home.resolve("missing").toString()).expect(1);
+        run(installed.toString()).expect(0);
+
+        assertThat(installed.resolve("bin/fileswarm")).exists();
+        assertThat(top.resolve("former")).exists();
+    }
+
+    @Test
     void a_package_without_the_tracker_says_so() throws Exception {
         Files.delete(top.resolve("lib/tracker/fileswarm-tracker.jar"));
 
@@ -108,6 +127,37 @@ class InstalledLauncherTest {
 
         Files.setLastModifiedTime(agentJar, FileTime.fromMillis(0));
         assertThat(javaArguments("list")).noneMatch(word -> word.startsWith(USES_CACHE));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS, -Xshare:off",
+        "JDK_JAVA_OPTIONS, @options.txt",
+        "_JAVA_OPTIONS, -XX:SharedArchiveFile=own.jsa",
+        "FILESWARM_JAVA_OPTS, -XX:+AutoCreateSharedArchive"
+    })
+    void options_that_can_conflict_with_a_cache_turn_it_off(String variable, String option) throws Exception {
+        run("train").expect(0);
+        environment.put(variable, option);
+
+        assertThat(usesUserCache("list")).isFalse();
+    }
+
+    @Test
+    void a_read_only_tmp_gives_way_to_another_folder() throws Exception {
+        assertThat(javaArguments("list")).noneMatch(word -> word.startsWith("-Djava.io.tmpdir"));
+        launcher = home.resolve("confined");
+        script(launcher, """
+                exec unshare -rm sh -ec 'mount --bind "$HOME" "$HOME"
+                    for folder in /tmp /var/tmp; do mount --rbind $folder $folder; mount -o remount,bind,ro $folder; done
+                    exec "$@"' - "$@"
+                """);
+        assumeTrue(run("true").status() == 0, "needs mount namespaces");
+        String[] command = {top + "/bin/fileswarm", "--home", home.toString(), "list"};
+
+        assertThat(javaArguments(command)).contains("-Djava.io.tmpdir=" + home);
+        environment.put("TMPDIR", top.toString());
+        assertThat(javaArguments(command)).contains("-Djava.io.tmpdir=" + top);
     }
 
     @Test
@@ -179,11 +229,15 @@ class InstalledLauncherTest {
         }
     }
 
-    /** The flags that a real JVM derives from the launcher's options. */
-    private String jvmFlags(String command, String options) throws Exception {
+    private void useRealJava() throws IOException {
         Path java = top.resolve("runtime/bin/java");
         Files.delete(java);
         Files.createSymbolicLink(java, Path.of(System.getProperty("java.home"), "bin", "java"));
+    }
+
+    /** The flags that a real JVM derives from the launcher's options. */
+    private String jvmFlags(String command, String options) throws Exception {
+        useRealJava();
         environment.put("FILESWARM_JAVA_OPTS", options + " -XX:+PrintFlagsFinal -version");
         return run(command).expect(0).out();
     }

@@ -132,6 +132,7 @@ final class TrackerProcess implements AutoCloseable {
         properties.put(
                 "spring.mongodb.database", store == null ? options.mongoUri().database() : Options.DATABASE);
         options.limits().forEach((limit, most) -> properties.put("fileswarm.limits." + limit, most));
+        properties.put(TomcatFolders.PROPERTY, data.file("tomcat"));
         properties.put(AgentArchives.CACHE_PROPERTY, data.file("agent-archive"));
         if (options.agentArchives() != null) properties.put(AgentArchives.FOLDER_PROPERTY, options.agentArchives());
         if (certificate != null) {

@@ -6,6 +6,7 @@ import com.github.luben.zstd.util.Native;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.CompressedBlocks;
 import dev.fileswarm.agent.peer.wire.WireException;
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -28,11 +29,28 @@ final class ZstdBlocks {
 
     private static boolean load() {
         try {
-            Native.load();
+            loadFromAnyFolder();
             return true;
         } catch (LinkageError e) {
-            log.warn("Transfers are not compressed, because the zstd library cannot be loaded: {}", e.toString());
+            log.warn(
+                    "Transfers use neither compression nor deltas, because the zstd library cannot be loaded. Name a writable"
+                            + " folder that is not mounted noexec with FILESWARM_JAVA_OPTS=-DZstdTempFolder=DIR. The cause: {}",
+                    e.toString());
             return false;
+        }
+    }
+
+    /**
+     * A package's runtime contains the library. Other installations unpack it into the temporary folder or, if that is read-only
+     * or mounted noexec, into the folder that the launcher names.
+     */
+    private static void loadFromAnyFolder() {
+        try {
+            Native.load();
+        } catch (LinkageError e) {
+            String folder = System.getProperty("fileswarm.nativeFolder");
+            if (folder == null) throw e;
+            Native.load(new File(folder));
         }
     }
 
