@@ -214,6 +214,332 @@ paths:
       summary: Announce the chunks you hold
       tags:
       - swarm
+  /api/v1/archives/{owner}/{name}:
+    get:
+      description: "By name, in one page. The artifact must have a tag."
+      operationId: listArchives
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageArchive"
+          description: OK
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-parameter`: Unknown parameter. `name-invalid`: Invalid\
+            \ name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                artifact-not-found:
+                  $ref: "#/components/examples/artifact-not-found"
+                tag-not-found:
+                  $ref: "#/components/examples/tag-not-found"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`artifact-not-found`: Artifact not found. `tag-not-found`:\
+            \ Tag not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: List an artifact's archives
+      tags:
+      - rollouts
+    put:
+      description: Replaces your last report about the artifact. Report again after
+        you have replaced your subscriptions.
+      operationId: reportArchive
+      parameters:
+      - example: ann
+        in: path
+        name: owner
+        required: true
+        schema:
+          type: string
+          description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+      - example: hello
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      requestBody:
+        content:
+          application/json:
+            examples:
+              archived:
+                summary: Version 1 is archived
+                value:
+                  versions:
+                  - number: 1
+                    state: archived
+            schema:
+              $ref: "#/components/schemas/ArchiveReport"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          content:
+            application/problem+json:
+              examples:
+                malformed-request:
+                  $ref: "#/components/examples/malformed-request"
+                name-invalid:
+                  $ref: "#/components/examples/name-invalid"
+                unknown-field:
+                  $ref: "#/components/examples/unknown-field"
+                unknown-parameter:
+                  $ref: "#/components/examples/unknown-parameter"
+                validation-failed:
+                  $ref: "#/components/examples/validation-failed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
+            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
+            \ parameter. `name-invalid`: Invalid name."
+        "401":
+          content:
+            application/problem+json:
+              examples:
+                not-signed-in:
+                  $ref: "#/components/examples/not-signed-in"
+                token-expired:
+                  $ref: "#/components/examples/token-expired"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
+        "403":
+          content:
+            application/problem+json:
+              examples:
+                not-allowed:
+                  $ref: "#/components/examples/not-allowed"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-allowed`: Not allowed."
+        "404":
+          content:
+            application/problem+json:
+              examples:
+                unknown-peer:
+                  $ref: "#/components/examples/unknown-peer"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unknown-peer`: Peer not found."
+        "406":
+          content:
+            application/problem+json:
+              examples:
+                not-acceptable:
+                  $ref: "#/components/examples/not-acceptable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`not-acceptable`: Not acceptable."
+        "408":
+          content:
+            application/problem+json:
+              examples:
+                too-slow:
+                  $ref: "#/components/examples/too-slow"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-slow`: Request timeout."
+        "413":
+          content:
+            application/problem+json:
+              examples:
+                too-large:
+                  $ref: "#/components/examples/too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-large`: Request too large."
+        "415":
+          content:
+            application/problem+json:
+              examples:
+                unsupported-media-type:
+                  $ref: "#/components/examples/unsupported-media-type"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`unsupported-media-type`: Unsupported media type."
+        "421":
+          content:
+            application/problem+json:
+              examples:
+                wrong-host:
+                  $ref: "#/components/examples/wrong-host"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`wrong-host`: Host name not allowed."
+        "429":
+          content:
+            application/problem+json:
+              examples:
+                too-many:
+                  $ref: "#/components/examples/too-many"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`too-many`: Too many requests."
+        "431":
+          content:
+            application/problem+json:
+              examples:
+                headers-too-large:
+                  $ref: "#/components/examples/headers-too-large"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`headers-too-large`: Request headers too large."
+        "500":
+          content:
+            application/problem+json:
+              examples:
+                internal:
+                  $ref: "#/components/examples/internal"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`internal`: Internal error."
+        "503":
+          content:
+            application/problem+json:
+              examples:
+                store-unavailable:
+                  $ref: "#/components/examples/store-unavailable"
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: "`store-unavailable`: Store unavailable."
+      summary: Report the versions in your archive
+      tags:
+      - rollouts
   /api/v1/artifacts:
     get:
       description: "By name in lower case, then owner. A short page need not be the\
@@ -11699,8 +12025,10 @@ paths:
                   - owner: ann
                     tag: latest
               one:
-                summary: One artifact
+                summary: "One artifact, and an archive of all"
                 value:
+                  archives:
+                  - owner: ann
                   items:
                   - name: hello
                     owner: ann
@@ -12557,6 +12885,93 @@ components:
       - announcements
       - epoch
       - sequence
+    Archive:
+      type: object
+      description: "A peer that keeps copies of an artifact's versions, and uses none."
+      properties:
+        online:
+          type: boolean
+        peer:
+          type: string
+          example: vault
+        recovering:
+          type: boolean
+          description: "Whether it is offline, but may be reconnecting after an outage\
+            \ of the tracker."
+        tag:
+          type: string
+          description: The tag that it follows; absent for all.
+        versions:
+          type: array
+          description: From its last report.
+          items:
+            $ref: "#/components/schemas/ArchivedVersion"
+      required:
+      - online
+      - peer
+      - recovering
+      - versions
+    ArchiveReport:
+      type: object
+      properties:
+        versions:
+          type: array
+          items:
+            $ref: "#/components/schemas/ArchivedVersion"
+          maxItems: 1000
+          minItems: 0
+      required:
+      - versions
+    ArchiveRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        name:
+          type:
+          - string
+          - "null"
+          description: Leave it out for all of the owner's artifacts.
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+        owner:
+          type: string
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+        tag:
+          type:
+          - string
+          - "null"
+          description: Leave it out for all tags.
+      required:
+      - owner
+    ArchivedVersion:
+      type: object
+      properties:
+        attempt:
+          type: integer
+          format: int32
+          description: The attempt of the version's rollout in which it failed.
+          maximum: 2147483647
+          minimum: 0
+        number:
+          type: integer
+          format: int64
+          maximum: 9007199254740991
+          minimum: 1
+        reason:
+          type: string
+          description: Why it waits or has failed. Untrusted text.
+          maxLength: 300
+        state:
+          type: string
+          pattern: waiting|downloading|archived|failed
+      required:
+      - number
+      - state
     Artifact:
       type: object
       description: Has either latest or newest.
@@ -13795,6 +14210,22 @@ components:
       - peersOnline
       - store
       - truncated
+    PageArchive:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Archive"
+        next:
+          type:
+          - string
+          - "null"
+          description: Pass this as `after` to get the next page; null on the last
+            page.
+      required:
+      - items
+      - next
     PageArtifact:
       type: object
       properties:
@@ -14988,6 +15419,14 @@ components:
       type: object
       additionalProperties: false
       properties:
+        archives:
+          type:
+          - array
+          - "null"
+          description: "What the peer keeps copies of. An archive gets assignments,\
+            \ but is no subscriber of any rollout. Needs the feature `archives`."
+          items:
+            $ref: "#/components/schemas/ArchiveRequest"
         items:
           type: array
           items:

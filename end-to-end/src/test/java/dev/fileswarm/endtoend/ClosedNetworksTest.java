@@ -124,7 +124,14 @@ class ClosedNetworksTest {
                 .untilAsserted(() -> assertThat(office.run("why").err()).contains("anna: no path", "open a port"));
         assertThat(office.run("why").out().lines()).containsExactly("no downloads");
 
-        subscribe("bridge");
+        network.home("bridge")
+                .run(
+                        "subscribe",
+                        "anna/*",
+                        "--archive",
+                        "--into",
+                        folder.resolve("at-bridge").toString())
+                .expect(0);
         assertThat(push.awaitExit()).as(push.output()).isZero();
         assertThat(folder.resolve("at-office/current/data.bin")).hasSameBinaryContentAs(file);
     }

@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 enum RouteExposure {
     /** Its path names an artifact. A reader gets an answer of its own, and any other caller that for a missing artifact. */
     READS_ONE(
-            "getArtifact getArtifactSequence listVersions getVersion listTags getTag getWriters getReaders createGrant getRollout listRolloutSubscribers listTagMoves"),
+            "getArtifact getArtifactSequence listVersions getVersion listTags getTag getWriters getReaders createGrant getRollout listRolloutSubscribers listTagMoves listArchives"),
 
     /** Its path names an artifact, and it is refused in the same way whether that exists or not. */
     CHANGES_ONE(
-            "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader retryRollout promoteRollout"),
+            "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader retryRollout promoteRollout reportArchive"),
 
     /** Names the artifact to readers only. */
     LISTS("listArtifacts listRollouts listSubscriptions listAssignments"),

@@ -54,6 +54,7 @@ class SecurityConfiguration {
         API + "/artifacts/**",
         API + "/mirror-records",
         API + "/subscriptions",
+        API + "/archives/**",
         API + "/rollouts",
         API + "/rollouts/**"
     };

@@ -260,7 +260,8 @@ class HostileRequestsTest {
                 "listTags",
                 "getTag"));
         open.addAll(Set.of("listSubscriptions", "listRollouts", "getRollout", "listRolloutSubscribers"));
-        open.addAll(Set.of("getOverview", "getWriters", "getReaders", "listTagMoves", "listMirrorRecords"));
+        open.addAll(
+                Set.of("getOverview", "getWriters", "getReaders", "listTagMoves", "listArchives", "listMirrorRecords"));
         assertThat(AccessTest.answeredToStrangers(api())).isEqualTo(open);
     }
 

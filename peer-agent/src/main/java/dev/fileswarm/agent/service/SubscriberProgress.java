@@ -46,7 +46,9 @@ public record SubscriberProgress(
         /** Has the version, and has not switched to it yet. */
         STAGED,
         LIVE,
-        FAILED;
+        FAILED,
+        /** An archive has all tagged versions. */
+        ARCHIVED;
 
         /** The spelling in JSON and in tables. */
         @JsonValue

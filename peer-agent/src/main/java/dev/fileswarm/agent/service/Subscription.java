@@ -1,9 +1,14 @@
 package dev.fileswarm.agent.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.TagPattern;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxBytes the size of the largest version that is accepted; null for no limit
  * @param onUpdate the shell command that runs after a switch; null for none
  * @param outsideLinks whether links that leave the tree are allowed
+ * @param archive whether the machine only keeps and serves copies; {@code keep} then counts those beyond the tagged ones and the rollback targets
  */
 @NullMarked
 public record Subscription(
@@ -25,19 +31,37 @@ public record Subscription(
         @Nullable Long maxBytes,
         @Nullable String onUpdate,
         long hookTimeoutSeconds,
-        boolean outsideLinks) {
+        boolean outsideLinks,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean archive) {
     public static final int DEFAULT_KEEP = 2;
     public static final Duration DEFAULT_HOOK_TIMEOUT = Duration.ofMinutes(5);
 
     public Subscription {
         if (reference == null || folder == null)
             throw new IllegalArgumentException("a reference and a folder are needed");
-        reference = TagPattern.parse(reference).toString();
+        // Without a tag, an archive follows all tags.
+        reference = TagPattern.parse(reference) + (archive && reference.endsWith(":latest") ? ":latest" : "");
+        if (archive && onUpdate != null)
+            throw new IllegalArgumentException("an archive uses no version, so it cannot have a hook");
         if (!Path.of(folder).isAbsolute()) throw new IllegalArgumentException("the folder must be an absolute path");
         folder = Path.of(folder).normalize().toString();
         if (keep < 1) throw new IllegalArgumentException("at least 1 version must be kept");
         if (hookTimeoutSeconds < 1) throw new IllegalArgumentException("the hook's timeout must be at least 1 second");
         if (onUpdate != null && onUpdate.isBlank()) throw new IllegalArgumentException("the hook's command is empty");
+    }
+
+    /** A subscription that is no archive. */
+    public Subscription(
+            String reference,
+            String folder,
+            int keep,
+            @Nullable Long maxBytes,
+            @Nullable String onUpdate,
+            long hookTimeoutSeconds,
+            boolean outsideLinks) {
+        this(reference, folder, keep, maxBytes, onUpdate, hookTimeoutSeconds, outsideLinks, /* archive= */ false);
     }
 
     /** A subscription with the default settings, and no hook. */
@@ -49,6 +73,13 @@ public record Subscription(
         return TagPattern.parse(reference);
     }
 
+    /** Empty for an archive of all tags. */
+    public Optional<Reference.Tag> followedTag() {
+        return archive && !reference.contains(":")
+                ? Optional.empty()
+                : Optional.of(pattern().tag());
+    }
+
     public Path folderPath() {
         return Path.of(folder);
     }
@@ -58,9 +89,11 @@ public record Subscription(
         return pattern().name() == null ? folderPath().resolve(name.value()) : folderPath();
     }
 
-    /** Whether both cannot exist on one machine: a tag has one folder, and a folder one subscription. */
+    /** Whether both cannot exist on one machine: a tag has one folder, an artifact one archive, and a folder one subscription. */
     public boolean conflictsWith(Subscription other) {
-        return pattern().equals(other.pattern())
+        boolean followsSame =
+                archive ? pattern().hasArtifactsOf(other.pattern()) : pattern().equals(other.pattern());
+        return (archive == other.archive && followsSame)
                 || folder.equals(other.folder)
                 || fillsFolderOf(other)
                 || other.fillsFolderOf(this);
@@ -71,7 +104,7 @@ public record Subscription(
         TagPattern named = other.pattern();
         return named.name() != null
                 && pattern().owner().equals(named.owner())
-                && !pattern().tag().equals(named.tag())
+                && (archive != other.archive || (!archive && !pattern().tag().equals(named.tag())))
                 && pattern().name() == null
                 && folderOf(named.name()).equals(other.folderPath());
     }

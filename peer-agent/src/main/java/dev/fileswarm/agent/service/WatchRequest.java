@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param counter identifies the move; a later move of the tag has a higher one
  * @param live whether to wait until the subscribers run the version
  * @param requirement which subscribers that means
+ * @param archives whether to wait until the tag's online archives have the version
  * @param copies how many other machines must hold the version; 0 for none
  * @param endsIfSuperseded whether to stop waiting for copies when the tag moves to another version
  * @param self the machine whose own copy does not count; null for a home without a name
@@ -22,6 +23,7 @@ public record WatchRequest(
         long counter,
         boolean live,
         Requirement requirement,
+        boolean archives,
         int copies,
         boolean endsIfSuperseded,
         @Nullable String self,

@@ -25,6 +25,9 @@ public sealed interface WatchResult {
     /** The time ran out while the tracker could not tell the state. */
     record Unseen() implements WatchResult {}
 
+    /** An archive has failed or gone offline, or has not finished in time. */
+    record NotArchived(String why, boolean timedOut) implements WatchResult {}
+
     record TooFewCopies(int count) implements WatchResult {}
 
     record Superseded(Rollout newer) implements WatchResult {}

@@ -13,6 +13,7 @@ import tools.jackson.databind.JavaType;
 public final class RolloutClient {
     private static final JavaType ROLLOUT = Json.type(Rollout.class);
     private static final JavaType ROLLOUTS = Json.type(Page.class, Rollout.class);
+    private static final JavaType ARCHIVES = Json.type(Page.class, Archive.class);
     private static final JavaType MOVES = Json.type(Page.class, TagHistory.Move.class);
     private static final JavaType SUBSCRIBERS = Json.type(Page.class, Subscriber.class);
     private static final JavaType SUBSCRIPTIONS = Json.type(Page.class, Subscription.class);
@@ -68,6 +69,21 @@ public final class RolloutClient {
                 rollout.subscribers(),
                 rollout.counts().live(),
                 rollout.counts().failed())));
+    }
+
+    /** The archives of an artifact, by name. A tracker before 0.4.0 has none. */
+    public List<Archive> archives(PeerName owner, ArtifactName name) throws TrackerException {
+        try {
+            Page<Archive> page = tracker.get(archivesPath(owner, name), ARCHIVES);
+            return page.items();
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.NOT_FOUND) || e.is(ProblemCode.TAG_NOT_FOUND)) return List.of();
+            throw e;
+        }
+    }
+
+    static Query archivesPath(PeerName owner, ArtifactName name) {
+        return new Query("/archives/" + Query.segment(owner) + "/" + Query.segment(name));
     }
 
     /** Makes failed subscribers try again, and resumes a halted rollout. */

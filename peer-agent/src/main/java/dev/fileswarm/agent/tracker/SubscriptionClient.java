@@ -2,8 +2,8 @@ package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.TagPattern;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -18,19 +18,28 @@ public final class SubscriptionClient {
 
     private record Items<T>(List<T> items) {}
 
-    private record Entry(PeerName owner, @Nullable ArtifactName name, String tag) {}
+    /** A null name stands for all of the owner's artifacts. Only an archive may have a null tag, for all tags. */
+    public record Entry(
+            PeerName owner,
+            @Nullable ArtifactName name,
+            @Nullable String tag) {}
 
     SubscriptionClient(TrackerClient tracker) {
         this.tracker = tracker;
     }
 
-    /** Replaces all subscriptions of this peer. */
-    public void replace(List<TagPattern> patterns) throws TrackerException {
-        List<Entry> entries = patterns.stream()
-                .map(pattern ->
-                        new Entry(pattern.owner(), pattern.name(), pattern.tag().name()))
-                .toList();
-        tracker.send("PUT", new Query("/subscriptions"), new Items<>(entries));
+    /** Replaces all subscriptions of this peer. Archives need {@link TrackerFeature#ARCHIVES}. */
+    public void replace(List<Entry> subscriptions, List<Entry> archives) throws TrackerException {
+        tracker.send(
+                "PUT",
+                new Query("/subscriptions"),
+                archives.isEmpty() ? new Items<>(subscriptions) : Map.of("items", subscriptions, "archives", archives));
+    }
+
+    /** Replaces this peer's report as an archive of the artifact. */
+    public void reportArchive(PeerName owner, ArtifactName name, List<Archive.Version> versions)
+            throws TrackerException {
+        tracker.send("PUT", RolloutClient.archivesPath(owner, name), Map.of("versions", versions));
     }
 
     /** Lists up to {@code limit} of the existing tags that this peer's subscriptions cover. */

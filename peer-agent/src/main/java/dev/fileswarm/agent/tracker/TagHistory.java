@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,14 @@ public record TagHistory(List<Move> moves) {
     public List<GoodVersion> furtherTargets() {
         return goodVersionsFrom(1).stream()
                 .filter(good -> good.number() != moves.getFirst().version())
+                .toList();
+    }
+
+    /** The versions that a halt and the next rollback would return to. */
+    public List<Long> waysBack() {
+        return Stream.concat(
+                        moves.getFirst().previous().stream(),
+                        furtherTargets().stream().limit(1).map(GoodVersion::number))
                 .toList();
     }
 

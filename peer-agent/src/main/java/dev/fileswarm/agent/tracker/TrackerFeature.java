@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** An optional part of the tracker's REST API. A tracker that does not list a feature rejects its fields and routes. */
 @NullMarked
 public enum TrackerFeature {
+    /** Subscriptions can be archives. */
+    ARCHIVES("archives"),
     /** Artifacts can have readers. */
     READERS("readers"),
     /** Registering and signing in take the agent's version. */

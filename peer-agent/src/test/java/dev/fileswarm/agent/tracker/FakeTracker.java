@@ -337,7 +337,7 @@ public final class FakeTracker implements AutoCloseable {
             case "GET contents" -> contents(request, path);
             case "POST contents" -> Map.of("fetchers", List.of());
             case "POST mirror-records" -> null;
-            case "GET mirror-records" -> page(request.getUrl(), List.of());
+            case "GET mirror-records", "GET archives" -> page(request.getUrl(), List.of());
             case "POST announcements" -> announce(signedIn(request), body);
             case "GET artifacts" -> artifacts.get(request.getUrl(), path);
             case "POST artifacts" -> artifacts.publish(author(request, path), path.get(2), body);

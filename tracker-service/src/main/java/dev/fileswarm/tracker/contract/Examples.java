@@ -35,6 +35,8 @@ final class Examples {
             "getRollout",
             "listRolloutSubscribers",
             "listTagMoves",
+            "listArchives",
+            "reportArchive",
             "promoteRollout",
             "retryRollout");
     private static final String NAME = "ann";
@@ -150,8 +152,17 @@ final class Examples {
                                 Map.of("items", List.of(Map.of("owner", NAME, "tag", "latest")))),
                         new Body(
                                 "one",
-                                "One artifact",
-                                Map.of("items", List.of(Map.of("owner", NAME, "name", "hello", "tag", "latest")))));
+                                "One artifact, and an archive of all",
+                                Map.of(
+                                        "archives",
+                                        List.of(Map.of("owner", NAME)),
+                                        "items",
+                                        List.of(Map.of("owner", NAME, "name", "hello", "tag", "latest")))));
+            case "reportArchive" ->
+                List.of(new Body(
+                        "archived",
+                        "Version 1 is archived",
+                        Map.of("versions", List.of(Map.of("number", 1, "state", "archived")))));
             case "reportStates" ->
                 List.of(new Body(
                         "live",

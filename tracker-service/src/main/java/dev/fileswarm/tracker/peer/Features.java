@@ -18,7 +18,8 @@ final class Features {
             "highest-version",
             "readers",
             "dial-back",
-            "sites");
+            "sites",
+            "archives");
 
     static final String DESCRIPTION =
             "The optional parts of the API that this tracker implements. Send a field that belongs to"

@@ -114,7 +114,7 @@ class Assignments {
     private static Page<CurrentTag> select(
             Request request, @Nullable SubscriptionsDocument set, Stream<CurrentTag> covered) {
         List<CurrentTag> own = covered.filter(
-                        tag -> set != null && tag.id().key().compareTo(request.after()) > 0 && set.covers(tag.id()))
+                        tag -> set != null && tag.id().key().compareTo(request.after()) > 0 && set.follows(tag.id()))
                 .limit(request.limit() + 1L)
                 .toList();
         return Page.cut(

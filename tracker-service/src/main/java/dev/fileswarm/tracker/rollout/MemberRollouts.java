@@ -43,7 +43,7 @@ public class MemberRollouts {
 
             @Schema(requiredMode = REQUIRED) Instant updatedAt) {}
 
-    /** The subscriptions of those members that have any, each as {@code owner/name:tag}. */
+    /** The subscriptions of those members that have any, each as {@code owner/name:tag}. Archives are left out. */
     public Map<PeerName, List<String>> subscriptionsOf(List<PeerInfo> members) {
         return subscriptions.ofMembers(members.stream().map(Membership::of).toList()).values().stream()
                 .collect(Collectors.toMap(SubscriptionsDocument::peer, SubscriptionsDocument::items));

@@ -76,8 +76,7 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
             Long bytesImported) {
 
         Report report() {
-            // A reason quotes a hook's output. Refusing it for a stray byte would hide the failure.
-            String printable = reason == null ? null : reason.replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]", "\uFFFD");
+
             return new Report(
                     counter,
                     attempt,
@@ -87,10 +86,15 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
                     bytesTotal,
                     bytesPerSecond,
                     bytesReceived,
-                    printable,
+                    printable(reason),
                     highestVersion,
                     bytesImported);
         }
+    }
+
+    /** A reason quotes a hook's output. Refusing it for a stray byte would hide the failure. */
+    static @Nullable String printable(@Nullable String reason) {
+        return reason == null ? null : reason.replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]", "\uFFFD");
     }
 
     /** Of two items about one tag, the later wins. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
 /** Looks up the data of rollout events for the peers that read them. */
@@ -75,12 +76,15 @@ public class RolloutLookup {
     private List<PeerName> subscribersAmong(Set<PeerName> readers, TagId tag) {
         if (readers.size() <= FEW_READERS) {
             return subscriptions.ofPeers(readers).stream()
-                    .filter(set -> set.covers(tag))
+                    .filter(set -> set.follows(tag))
                     .map(SubscriptionsDocument::peer)
                     .toList();
         }
-        return subscriptions.membersCovering(tag).stream()
-                .map(Membership::nameIn)
+        Stream<PeerName> archives = subscriptions.archivesOf(tag.artifact().owner()).stream()
+                .filter(set -> set.follows(tag))
+                .map(SubscriptionsDocument::peer);
+        return Stream.concat(subscriptions.membersCovering(tag).stream().map(Membership::nameIn), archives)
+                .distinct()
                 .filter(readers::contains)
                 .toList();
     }

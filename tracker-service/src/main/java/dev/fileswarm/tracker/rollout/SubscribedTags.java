@@ -46,14 +46,15 @@ class SubscribedTags {
                 .map(subscription -> new ArtifactId(subscription.owner(), Objects.requireNonNull(subscription.name())))
                 .toList();
         return Stream.concat(tags.ofOwners(wholeOwners).stream(), tags.ofArtifacts(named).stream())
-                .filter(tag -> Subscription.keysCovering(tag.id()).stream().anyMatch(keys::contains))
+                .filter(tag ->
+                        Subscription.archiveKeysCovering(tag.id()).stream().anyMatch(keys::contains))
                 .sorted(BY_KEY)
                 .toList();
     }
 
     List<CurrentTag> ofSets(Collection<SubscriptionsDocument> sets) {
         return of(sets.stream()
-                .flatMap(set -> set.keys().stream())
+                .flatMap(set -> Stream.concat(set.keys().stream(), set.archives().stream()))
                 .distinct()
                 .map(Subscription::parse)
                 .toList());

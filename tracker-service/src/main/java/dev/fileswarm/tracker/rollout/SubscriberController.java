@@ -54,7 +54,7 @@ class SubscriberController {
     @PutMapping("/subscriptions")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void replace(@Valid @RequestBody SubscriptionsRequest request, Caller caller) {
-        subscriptions.replace(Membership.of(peers.member(caller)), request.subscriptions());
+        subscriptions.replace(Membership.of(peers.member(caller)), request.subscriptions(), request.archived());
     }
 
     @Operation(

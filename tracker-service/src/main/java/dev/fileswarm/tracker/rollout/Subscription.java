@@ -5,19 +5,21 @@ import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tag that a peer follows, on one artifact or on all of an owner's. Neither needs to exist.
  *
  * @param name null for all of the owner's artifacts
+ * @param tag {@link #ALL} for an archive of all tags
  */
 record Subscription(PeerName owner, @Nullable String name, String tag) {
-    private static final String ALL = "*";
+    static final String ALL = "*";
 
     Subscription {
         if (name != null) ArtifactId.requireValidName(name);
-        TagId.requireValidName(tag);
+        if (!tag.equals(ALL)) TagId.requireValidName(tag);
     }
 
     /** The inverse of {@link #text}. */
@@ -29,6 +31,15 @@ record Subscription(PeerName owner, @Nullable String name, String tag) {
     /** The keys of the named and of the wildcard subscription that cover a tag. */
     static List<String> keysCovering(TagId id) {
         return List.of(id.key(), key(id.artifact().owner().key(), ALL, id.name()));
+    }
+
+    /** Like {@link #keysCovering}, with the keys of archives of all tags. */
+    static List<String> archiveKeysCovering(TagId id) {
+        String owner = id.artifact().owner().key();
+        return Stream.concat(
+                        keysCovering(id).stream(),
+                        Stream.of(key(owner, id.artifact().name(), ALL), key(owner, ALL, ALL)))
+                .toList();
     }
 
     /** {@code owner/name:tag}, with the owner as the subscriber wrote it and {@code *} for all names. */

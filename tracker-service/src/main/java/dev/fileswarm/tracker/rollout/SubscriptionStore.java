@@ -43,7 +43,7 @@ class SubscriptionStore implements StoreIndexes {
 
     @Override
     public List<On> indexes() {
-        return Stream.of("keys", "owners")
+        return Stream.of("keys", "owners", "archivedOwners")
                 .map(field -> StoreIndexes.on(SUBSCRIPTIONS, new Index(field, Sort.Direction.ASC)))
                 .toList();
     }
@@ -80,6 +80,11 @@ class SubscriptionStore implements StoreIndexes {
                         .into(new ArrayList<>())));
     }
 
+    /** The sets that archive any of an owner's artifacts. */
+    List<SubscriptionsDocument> archivesOf(PeerName owner) {
+        return Plain.find(mongo, SubscriptionsDocument.class, Filters.eq("archivedOwners", owner.key()));
+    }
+
     /** By peer, starting at the name {@code from}. With an owner, only the peers that follow it. */
     List<SubscriptionsDocument> page(@Nullable PeerName owner, String from, int count) {
         Query query = Query.query(where("id").gte(from).lt(BEHIND_ALL_NAMES));
@@ -103,7 +108,7 @@ class SubscriptionStore implements StoreIndexes {
     }
 
     void save(SubscriptionsDocument set) {
-        if (set.items().isEmpty()) delete(set.member());
+        if (set.size() == 0) delete(set.member());
         else Upsert.run(() -> mongo.save(set));
     }
 

@@ -31,6 +31,7 @@ import org.springframework.stereotype.Component;
 class Subscriptions {
     private final SubscriptionStore store;
     private final ReportStore reports;
+    private final Archives archives;
     private final PendingChanges pending;
     private final MoveHistory history;
     private final Peers peers;
@@ -61,6 +62,7 @@ class Subscriptions {
     Subscriptions(
             SubscriptionStore store,
             ReportStore reports,
+            Archives archives,
             PendingChanges pending,
             MoveHistory history,
             Peers peers,
@@ -68,6 +70,7 @@ class Subscriptions {
             ReadAccess access) {
         this.store = store;
         this.reports = reports;
+        this.archives = archives;
         this.pending = pending;
         this.history = history;
         this.peers = peers;
@@ -75,10 +78,10 @@ class Subscriptions {
         this.access = access;
     }
 
-    void replace(Membership member, List<Subscription> wanted) {
+    void replace(Membership member, List<Subscription> wanted, List<Subscription> archived) {
         limits.take(Rate.SUBSCRIBES_PER_PEER, member.name().key());
-        SubscriptionsDocument next = SubscriptionsDocument.of(member, wanted);
-        limits.require(Quota.SUBSCRIPTIONS_PER_PEER, next.items().size(), () -> 0);
+        SubscriptionsDocument next = SubscriptionsDocument.of(member, wanted).withArchives(archived);
+        limits.require(Quota.SUBSCRIPTIONS_PER_PEER, next.size(), () -> 0);
         store(member, next);
     }
 
@@ -159,6 +162,7 @@ class Subscriptions {
                 .filter(report -> report.report().state() == SubscriberState.FAILED)
                 .forEach(report -> history.record(TagId.parse(report.rollout())));
         if (!next.equals(former)) {
+            if (!next.archives().containsAll(former.archives())) archives.forget(member);
             store.save(next);
             Set<Subscription> before = Set.copyOf(former.subscriptions());
             Set<Subscription> now = Set.copyOf(next.subscriptions());

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.shared.PeerName;
@@ -7,6 +8,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.data.mongodb.core.mapping.Document;
 import org.springframework.data.mongodb.core.mapping.FieldType;
 import org.springframework.data.mongodb.core.mapping.MongoId;
@@ -19,6 +22,8 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param items each {@link Subscription#text}, sorted by key
  * @param keys each {@link Subscription#key}, sorted and indexed
  * @param owners the owners in lower case, indexed
+ * @param archives the {@link Subscription#key} of each archive. Trackers before 0.4.0 ignore the field, and so count none as a subscriber.
+ * @param archivedOwners their owners in lower case, indexed
  */
 @Document(SubscriptionStore.SUBSCRIPTIONS)
 record SubscriptionsDocument(
@@ -26,7 +31,13 @@ record SubscriptionsDocument(
         String member,
         List<String> items,
         List<String> keys,
-        List<String> owners) {
+        List<String> owners,
+        List<String> archives,
+        List<String> archivedOwners) {
+    SubscriptionsDocument {
+        if (archives == null) archives = List.of();
+        if (archivedOwners == null) archivedOwners = List.of();
+    }
 
     static SubscriptionsDocument of(Membership member, Collection<Subscription> subscriptions) {
         List<Subscription> sorted = subscriptions.stream()
@@ -38,7 +49,46 @@ record SubscriptionsDocument(
                 member.text(),
                 sorted.stream().map(Subscription::text).toList(),
                 sorted.stream().map(Subscription::key).toList(),
-                sorted.stream().map(one -> one.owner().key()).distinct().toList());
+                sorted.stream().map(one -> one.owner().key()).distinct().toList(),
+                List.of(),
+                List.of());
+    }
+
+    SubscriptionsDocument withArchives(Collection<Subscription> wanted) {
+        return new SubscriptionsDocument(
+                id,
+                member,
+                items,
+                keys,
+                owners,
+                wanted.stream().map(Subscription::key).distinct().sorted().toList(),
+                wanted.stream()
+                        .map(one -> one.owner().key())
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    int size() {
+        return items.size() + archives.size();
+    }
+
+    /** An archive by name takes precedence over a wildcard. */
+    Optional<Subscription> archiveOf(ArtifactId artifact) {
+        String prefix = artifact.owner().key() + "/";
+        return Stream.of(prefix + artifact.name() + ":", prefix + Subscription.ALL + ":")
+                .flatMap(start -> archives.stream().filter(key -> key.startsWith(start)))
+                .findFirst()
+                .map(Subscription::parse);
+    }
+
+    /** Whether the peer gets the tag's assignment, as a subscriber or as an archive. */
+    boolean follows(TagId tag) {
+        return covers(tag)
+                || archiveOf(tag.artifact())
+                        .map(Subscription::tag)
+                        .filter(name -> name.equals(Subscription.ALL) || name.equals(tag.name()))
+                        .isPresent();
     }
 
     PeerName peer() {

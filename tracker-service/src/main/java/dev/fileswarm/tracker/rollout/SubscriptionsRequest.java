@@ -1,14 +1,32 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A peer's whole set of subscriptions. */
-record SubscriptionsRequest(@NotNull List<@NotNull @Valid Item> items) {
+record SubscriptionsRequest(
+        @NotNull List<@NotNull @Valid Item> items,
+
+        @Schema(
+                description =
+                        "What the peer keeps copies of. An archive gets assignments, but is no subscriber of any rollout. Needs the feature `archives`.")
+        @Nullable
+        List<@NotNull @Valid Archive> archives) {
+    @Schema(name = "ArchiveRequest")
+    record Archive(
+            @NotNull String owner,
+
+            @Schema(description = "Leave it out for all of the owner's artifacts.") @Nullable
+            String name,
+
+            @Schema(description = "Leave it out for all tags.") @Nullable
+            String tag) {}
 
     @Schema(name = "SubscriptionRequest")
     record Item(
@@ -19,7 +37,16 @@ record SubscriptionsRequest(@NotNull List<@NotNull @Valid Item> items) {
 
             @NotNull String tag) {}
 
+    List<Subscription> archived() {
+        if (archives == null) return List.of();
+        return archives.stream()
+                .map(one -> new Subscription(
+                        PeerName.of(one.owner()), one.name(), Objects.requireNonNullElse(one.tag(), Subscription.ALL)))
+                .toList();
+    }
+
     List<Subscription> subscriptions() {
+        items.forEach(item -> TagId.requireValidName(item.tag()));
         return items.stream()
                 .map(item -> new Subscription(PeerName.of(item.owner()), item.name(), item.tag()))
                 .toList();

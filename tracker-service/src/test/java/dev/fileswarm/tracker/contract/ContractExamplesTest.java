@@ -72,6 +72,8 @@ class ContractExamplesTest {
             new Step("listSubscriptions", "stranger", 200),
             new Step("listAssignments", "ben", 200),
             new Step("reportStates", "ben", 204),
+            new Step("reportArchive", "ben", 204),
+            new Step("listArchives", "stranger", 200),
             new Step("listRollouts", "stranger", 200),
             new Step("getRollout", "stranger", 200),
             new Step("listRolloutSubscribers", "stranger", 200),

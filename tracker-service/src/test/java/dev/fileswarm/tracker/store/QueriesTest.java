@@ -186,6 +186,22 @@ class QueriesTest {
             peer.api().get("/api/v1/assignments").is(200);
         }
         rollout.retry(owner.api()).is(200);
+        for (TestPeer peer : List.of(owner, subscribers.getLast())) {
+            peer.api()
+                    .send(
+                            "PUT",
+                            "/api/v1/subscriptions",
+                            body(
+                                    "items",
+                                    List.of(body("owner", "ann", "name", "site", "tag", "latest")),
+                                    "archives",
+                                    List.of(body("owner", "ann"))))
+                    .is(204);
+            peer.api()
+                    .send("PUT", "/api/v1/archives/ann/site", body("versions", List.of()))
+                    .is(204);
+        }
+        owner.api().get("/api/v1/archives/ann/site").is(200);
         TestRollout.subscribe(owner, "ann/site:latest").is(204);
     }
 

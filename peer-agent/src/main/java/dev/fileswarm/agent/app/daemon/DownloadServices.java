@@ -89,12 +89,7 @@ record DownloadServices(
 
         TreeAccess access = new TreeAccess(jobs, indexes, held, seeder);
         Subscriptions subscriptions = opened.add(new Subscriptions(
-                settings.home(),
-                settings.subscriptions(),
-                network.tracker().subscriptions(),
-                artifacts,
-                access,
-                log::say));
+                settings.home(), settings.subscriptions(), network.tracker(), artifacts, access, log::say));
         network.people().forwardEventsTo(event -> {
             artifacts.grants().on(event);
             subscriptions.on(event);

@@ -72,7 +72,7 @@ record SubscriptionRoutes(SubscriptionsService subscriptions, PathGuard guard) {
                     "use the command line");
         }
         subscriptions.subscribe(all.stream()
-                .filter(existing -> existing.reference().equals(plain.reference())
+                .filter(existing -> existing.pattern().equals(plain.pattern())
                         && existing.folder().equals(plain.folder()))
                 .findFirst()
                 .orElse(plain));

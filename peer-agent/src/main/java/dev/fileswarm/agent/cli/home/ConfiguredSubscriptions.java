@@ -18,7 +18,7 @@ public final class ConfiguredSubscriptions {
     static final String KEY = "subscription";
 
     private static final List<String> KEYS =
-            List.of("artifact", "into", "keep", "max-size", "on-update", "hook-timeout", "outside-links");
+            List.of("artifact", "into", "keep", "max-size", "on-update", "hook-timeout", "outside-links", "archive");
 
     private final Map<String, Object> table;
     private final Path userHome;
@@ -65,7 +65,8 @@ public final class ConfiguredSubscriptions {
                         .map(time -> Times.parse("hook-timeout", time))
                         .orElse(Subscription.DEFAULT_HOOK_TIMEOUT)
                         .toSeconds(),
-                flag("outside-links"));
+                flag("outside-links"),
+                flag("archive"));
     }
 
     private static void requireKnown(String key) {

@@ -49,7 +49,8 @@ public final class AgentMetrics {
     /** The subscriptions that keep the agent from being ready. */
     List<SubscriptionStatus> withoutLiveVersion() throws AgentException, IOException {
         return agent.subscriptions().list().stream()
-                .filter(status -> LiveVersion.of(status).isEmpty())
+                .filter(status -> !status.subscription().archive()
+                        && LiveVersion.of(status).isEmpty())
                 .toList();
     }
 
@@ -91,9 +92,11 @@ public final class AgentMetrics {
         Map<Labels, Long> states = new HashMap<>();
         for (SubscriptionStatus status : subscriptions) {
             Labels labels = Labels.of("artifact", status.artifact(), "folder", status.folder());
-            live.put(labels, LiveVersion.of(status).orElse(0L));
+            boolean isArchive = status.subscription().archive();
+            if (!isArchive) live.put(labels, LiveVersion.of(status).orElse(0L));
             if (status.wantedVersion() != null) wanted.put(labels, status.wantedVersion());
             for (SubscriberProgress.State state : SubscriberProgress.State.values()) {
+                if (state == SubscriberProgress.State.ARCHIVED && !isArchive) continue;
                 states.put(
                         labels.add("state", state.toString()),
                         state == status.progress().state() ? 1L : 0L);

@@ -36,6 +36,7 @@ final class Watch {
     private final WatchRequest request;
     private final WatchListener listener;
     private final Poller poller;
+    private final ArchiveWait archives;
     private final PeerName owner;
     private final Reference.Tag tag;
     private final Reference version;
@@ -59,6 +60,7 @@ final class Watch {
         this.request = request;
         this.listener = listener;
         this.poller = new Poller(tracker, listener::note, Duration.ofMillis(request.timeoutMillis()));
+        this.archives = new ArchiveWait(poller, source, request, listener);
         this.owner = Objects.requireNonNull(reference.owner());
         this.tag = (Reference.Tag) reference.selector();
         this.version = reference.withSelector(new Reference.Version(request.version()));
@@ -67,6 +69,7 @@ final class Watch {
     WatchResult run() throws IOException, InterruptedException {
         try {
             WatchResult result = request.live() ? awaitLive() : new WatchResult.Reached();
+            if (result instanceof WatchResult.Reached && request.archives()) result = archives.await();
             return result instanceof WatchResult.Reached && request.copies() > 0 ? awaitCopies() : result;
         } catch (TrackerProblemException e) {
             if (GONE.contains(e.code())) return new WatchResult.Removed();
@@ -126,6 +129,12 @@ final class Watch {
         if (snapshot.subscribers().isEmpty()) explainNoSubscribers(snapshot.rollout());
         else if (onlineAtStart.isEmpty() && snapshot.in(State.LIVE).isEmpty())
             listener.warning("no subscriber is online; waiting for " + RolloutSnapshot.names(snapshot.subscribers()));
+        List<String> archivedOn = archives.names();
+        if (!archivedOn.isEmpty()
+                && onlineAtStart.isEmpty()
+                && snapshot.in(State.LIVE).isEmpty())
+            listener.warning("only archives are online (" + String.join(", ", archivedOn)
+                    + "), and a version is never live there; to wait for a copy instead, use --wait-copies 1");
     }
 
     private void explainNoSubscribers(Rollout rollout) throws IOException {
@@ -211,7 +220,7 @@ final class Watch {
     }
 
     private WatchResult awaitCopies() throws IOException, InterruptedException {
-        if (!request.live()) {
+        if (!request.live() && archives.names().isEmpty()) {
             Optional<Rollout> unsubscribed = readRollout().filter(rollout -> rollout.subscribers() == 0);
             if (unsubscribed.isPresent()) explainNoSubscribers(unsubscribed.get());
         }

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class FirstVersion {
     private final Subscription subscription;
     private final FollowerStatus status;
-    private final Follower.Context context;
+    private final FolderWorker.Context context;
 
     /** The try for which the version could not be staged. */
     private @Nullable Goal givenUp;
 
     private String problem = "";
 
-    FirstVersion(Subscription subscription, FollowerStatus status, Follower.Context context) {
+    FirstVersion(Subscription subscription, FollowerStatus status, FolderWorker.Context context) {
         this.subscription = subscription;
         this.status = status;
         this.context = context;

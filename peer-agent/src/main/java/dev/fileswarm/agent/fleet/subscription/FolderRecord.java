@@ -161,6 +161,19 @@ record FolderRecord(
         return new FolderRecord(format, artifact, byRecency, number, null, failure);
     }
 
+    /** An archive has no live version. Its newest comes first, since the next download shares files with that one. */
+    FolderRecord archived() {
+        return new FolderRecord(
+                format,
+                artifact,
+                versions.stream()
+                        .sorted(Comparator.comparingLong(Version::number).reversed())
+                        .toList(),
+                null,
+                null,
+                null);
+    }
+
     FolderRecord failed(@Nullable Failure newFailure) {
         return new FolderRecord(format, artifact, versions, live, pending, newFailure);
     }

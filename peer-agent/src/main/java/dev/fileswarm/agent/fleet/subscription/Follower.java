@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -10,61 +9,31 @@ import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
-import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import io.javalin.http.Context;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the folder of one artifact at its newest goal, and checks it periodically, on a thread of its own. Thread-safe. */
-final class Follower {
+/** Keeps the folder of one artifact at its newest goal, and checks it periodically. Thread-safe. */
+final class Follower extends FolderWorker {
     private static final Logger log = LoggerFactory.getLogger(Follower.class);
-
-    /** Neither a released lock nor a mounted disk is announced. */
-    private static final Duration FOLDER_BACKOFF = Duration.ofSeconds(1);
 
     private static final Duration MIN_CHECK_INTERVAL = Duration.ofSeconds(15);
 
     /** A check takes a few microseconds a file, so this keeps it near 1 % of the time. */
     private static final Duration CHECK_INTERVAL_PER_FILE = Duration.ofMillis(1);
 
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-
-    /**
-     * What all followers share.
-     *
-     * @param notices receives a line for the user
-     * @param onChange hears that a state should be reported
-     */
-    record Context(
-            TreeAccess trees,
-            Artifacts artifacts,
-            KnownFolders known,
-            Semaphore downloadSlots,
-            Consumer<Advice> notices,
-            Runnable onChange) {}
-
-    private final Subscription subscription;
-    private final Reference reference;
-    private final String artifact;
-    private final Path path;
-    private final Context context;
-    private final FollowerStatus status;
+    private final boolean isRetry;
     private final Hook hook;
-    private final Thread thread;
 
     // Used by the follower's thread only.
-    private final ContentCheck contents;
+
     private final FirstVersion firstVersion;
 
     /** Also holds a failure that could not be recorded in the folder. */
@@ -73,44 +42,12 @@ final class Follower {
     private long receivedCounter;
     private long receivedBytes;
 
-    private Follower(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
-        this.subscription = subscription;
-        this.reference = subscription.pattern().of(name);
-        this.artifact = reference.owner() + "/" + name;
-        this.path = subscription.folderOf(name);
-        this.context = context;
-        this.status = new FollowerStatus(context.onChange());
+    Follower(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
+        super(subscription, name, context);
+        this.isRetry = isRetry;
         this.hook = new Hook(subscription, reference, status, SystemShutdown::isUnderWay);
-        this.contents = new ContentCheck(status::isStopping);
+
         this.firstVersion = new FirstVersion(subscription, status, context);
-        this.thread = Thread.ofVirtual().name("follow " + reference).unstarted(() -> run(isRetry));
-    }
-
-    /**
-     * Starts to follow one artifact of a subscription.
-     *
-     * @param isRetry whether a failure that the folder has recorded is forgotten
-     */
-    static Follower start(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
-        Follower follower = new Follower(subscription, name, context, isRetry);
-        follower.thread.start();
-        return follower;
-    }
-
-    Subscription subscription() {
-        return subscription;
-    }
-
-    Reference reference() {
-        return reference;
-    }
-
-    Path path() {
-        return path;
-    }
-
-    FollowerStatus status() {
-        return status;
     }
 
     boolean lacksVersion() {
@@ -123,33 +60,15 @@ final class Follower {
         if (status.isLive() && !SubscribedFolder.linksTo(path, goal.version().number())) status.reconsider();
     }
 
-    /** Waits for the end after {@link FollowerStatus#stop}. A hook that was cut short runs again at the next start. */
-    void awaitStop() throws InterruptedException {
-        if (!thread.join(STOP_TIMEOUT)) log.warn("the subscription to {} does not stop", reference);
-    }
-
-    /** Deletes unfinished downloads. Call this after the follower has stopped. */
-    void discardUnfinished() throws InterruptedException {
-        if (!SubscribedFolder.isSubscribed(path)) return;
-        try (SubscribedFolder folder = open()) {
-            versionsIn(folder).retention().discardUnfinished(Set.of());
-        } catch (AgentException | IOException | CancellationException e) {
-            log.warn("cannot delete the unfinished downloads in {}: {}", path, e.getMessage());
-        }
-    }
-
-    private void run(boolean isRetry) {
-        try {
-            recover(isRetry);
-            Optional<Goal> goal = status.awaitGoal(Duration.ZERO);
-            while (goal.isPresent()) goal = status.awaitGoal(pursue(goal.get()));
-        } catch (InterruptedException e) {
-            log.debug("the subscription to {} was interrupted", reference);
-        }
+    @Override
+    void run() throws InterruptedException {
+        recover();
+        Optional<Goal> goal = status.awaitGoal(Duration.ZERO);
+        while (goal.isPresent()) goal = status.awaitGoal(pursue(goal.get()));
     }
 
     /** Completes a switch that a crash has cut short, which needs no tracker. */
-    private void recover(boolean isRetry) throws InterruptedException {
+    private void recover() throws InterruptedException {
         if (!SubscribedFolder.isSubscribed(path)) return;
         try (SubscribedFolder folder = open()) {
             context.known().adopt(folder);
@@ -190,14 +109,6 @@ final class Follower {
         return true;
     }
 
-    private boolean isEnding(Exception problem) {
-        return status.isStopping() || is(problem, ErrorCode.AGENT_ENDING);
-    }
-
-    private static boolean is(Exception problem, ErrorCode code) {
-        return problem instanceof AgentException refusal && refusal.is(code);
-    }
-
     private void converge(Goal goal, SubscribedFolder folder) throws AgentException, IOException, InterruptedException {
         KeptVersions versions = versionsIn(folder);
         Optional<String> obstacle = showsFailure(goal) ? Optional.empty() : update(goal, folder, versions);
@@ -206,14 +117,7 @@ final class Follower {
         else if (!showsFailure(goal)) showOutcome(goal, folder, versions);
         if (!folder.isLive(goal.version())) tendCurrent(goal, versions);
 
-        List<Leftover> leftovers = versions.retention().prune(goal.versionNumbers());
-        List<String> known =
-                status.snapshot().leftovers().stream().map(Leftover::folder).toList();
-        status.showLeftovers(leftovers);
-        for (Leftover left : leftovers) {
-            if (!known.contains(left.folder()))
-                context.notices().accept(Advice.of("kept " + left.folder() + ": " + left.reason()));
-        }
+        prune(versions, goal.versionNumbers());
     }
 
     /** Stages and activates the version, or records why that failed. Returns what it has to wait for. */
@@ -227,6 +131,7 @@ final class Follower {
             boolean isFirst = folder.state().live() == null;
             boolean skipsTurn = isFirst && goal.isRollback() && !goal.isHalted();
             if (isFirst && !skipsTurn) firstVersion.start(goal, folder, versions, activation);
+            if (!status.isNewest(goal)) return Optional.empty();
             showIfReady(goal, folder, versions);
 
             boolean fallsBack = goal.isHalted() && !folder.isLive(goal.version());
@@ -326,21 +231,5 @@ final class Follower {
         if (held == null || !held.holdsFor(goal, subscription)) return false;
         status.show(goal, SubscriberProgress.failed(held.explanation()));
         return true;
-    }
-
-    private SubscribedFolder open() throws AgentException, IOException {
-        if (subscription.pattern().name() == null) SubscribedFolder.requireOwnOrAbsent(path);
-        SubscribedFolder folder = SubscribedFolder.open(path, artifact);
-        context.known().remember(subscription);
-        return folder;
-    }
-
-    private KeptVersions versionsIn(SubscribedFolder folder) {
-        return new KeptVersions(
-                folder,
-                subscription,
-                new VersionStore(folder, subscription, context, contents),
-                status,
-                context.notices());
     }
 }

@@ -232,6 +232,7 @@ final class FollowerStatus {
         boolean isStart = progress.equals(SubscriberProgress.waiting(null))
                 && next.state() == SubscriberProgress.State.DOWNLOADING;
         progress = next;
+        if (isLive()) readyVersion = null;
         if (isOtherState && !isStart) onChange.run();
     }
 

@@ -21,27 +21,42 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The followers of the current subscriptions, one for each artifact and tag. Thread-safe. */
+/** The workers of the current subscriptions: a follower for each tag, and an archiver for each archived artifact. Thread-safe. */
 final class Followers {
     private static final Logger log = LoggerFactory.getLogger(Followers.class);
 
     /** A wildcard lets its owner decide how many artifacts there are. */
     static final int MAX_FOLLOWERS = 1_000;
 
-    private final Follower.Context context;
+    private final FolderWorker.Context context;
+
+    /** What a subscription or a worker is about. An artifact has one archive, whatever its tag. */
+    private record Key(TagPattern pattern, boolean isArchive) {
+        Key {
+            if (isArchive) pattern = new TagPattern(pattern.owner(), pattern.name(), Reference.Tag.LATEST);
+        }
+
+        static Key of(Reference tag, boolean isArchive) {
+            return new Key(TagPattern.parse(tag.toString()), isArchive);
+        }
+    }
 
     /** Changed under the lock of this object. */
-    private final Map<Reference, Follower> followers = new ConcurrentHashMap<>();
+    private final Map<Key, FolderWorker> followers = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
-    private Map<TagPattern, Subscription> subscriptions = Map.of();
+    private Map<Key, Subscription> subscriptions = Map.of();
 
-    Followers(Follower.Context context) {
+    Followers(FolderWorker.Context context) {
         this.context = context;
     }
 
-    List<Follower> all() {
+    List<FolderWorker> all() {
         return List.copyOf(followers.values());
+    }
+
+    <T extends FolderWorker> List<T> all(Class<T> kind) {
+        return all().stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
     /**
@@ -50,51 +65,66 @@ final class Followers {
      * @param retried a subscription whose failed artifacts are to try again, and whose others are checked; null for none
      */
     synchronized void follow(List<Subscription> wanted, @Nullable Subscription retried) throws InterruptedException {
-        subscriptions = wanted.stream().collect(Collectors.toMap(Subscription::pattern, subscription -> subscription));
-        for (Follower follower : all()) {
-            Subscription now = subscriptionFor(follower.reference());
-            boolean hasFailed = follower.status().snapshot().progress().state() == SubscriberProgress.State.FAILED;
+        subscriptions =
+                wanted.stream().collect(Collectors.toMap(one -> new Key(one.pattern(), one.archive()), one -> one));
+        for (FolderWorker follower : all()) {
+            Key key = Key.of(follower.reference(), follower.subscription().archive());
+            Subscription now = subscriptionFor(key);
+            boolean hasFailed = follower.snapshot().progress().state() == SubscriberProgress.State.FAILED;
             boolean isRetried = hasFailed && follower.subscription().equals(retried);
             if (follower.subscription().equals(now) && !isRetried) {
-                if (follower.subscription().equals(retried)) follower.status().reconsider();
+                if (follower.subscription().equals(retried)) follower.reconsider();
                 continue;
             }
             follower.status().stop();
             follower.awaitStop();
-            followers.remove(follower.reference());
+            followers.remove(key);
             if (now == null || !now.folder().equals(follower.subscription().folder())) follower.discardUnfinished();
         }
         for (Subscription subscription : wanted) {
             for (ArtifactName name : knownArtifacts(subscription)) {
                 Reference reference = subscription.pattern().of(name);
-                if (subscription.equals(subscriptionFor(reference)))
+                if (subscription.equals(subscriptionFor(Key.of(reference, subscription.archive()))))
                     start(subscription, reference, subscription.equals(retried));
             }
         }
     }
 
     /** Returns the follower of a tag, which is started if a wildcard covers it. Empty if no subscription does. */
-    synchronized Optional<Follower> of(Reference reference) {
-        Subscription subscription = subscriptionFor(reference);
-        if (subscription != null) start(subscription, reference, /* isRetry= */ false);
-        return Optional.ofNullable(followers.get(reference));
+    Optional<Follower> followerOf(Reference tag) {
+        return workerOf(tag, /* isArchive= */ false).map(Follower.class::cast);
+    }
+
+    /** Like {@link #followerOf}, for the archives. */
+    Optional<Archiver> archiverOf(Reference tag) {
+        return workerOf(tag, /* isArchive= */ true).map(Archiver.class::cast);
+    }
+
+    private synchronized Optional<FolderWorker> workerOf(Reference tag, boolean isArchive) {
+        Key key = Key.of(tag, isArchive);
+        Subscription subscription = subscriptionFor(key);
+        if (subscription == null
+                || !subscription.followedTag().map(tag.selector()::equals).orElse(true)) return Optional.empty();
+        start(subscription, tag, /* isRetry= */ false);
+        return Optional.ofNullable(followers.get(key));
     }
 
     /** A subscription by name takes precedence over a wildcard. */
     @GuardedBy("this")
-    private @Nullable Subscription subscriptionFor(Reference reference) {
-        TagPattern named = TagPattern.parse(reference.toString());
-        return subscriptions.getOrDefault(named, subscriptions.get(named.wildcard()));
+    private @Nullable Subscription subscriptionFor(Key named) {
+        return subscriptions.getOrDefault(
+                named, subscriptions.get(new Key(named.pattern().wildcard(), named.isArchive())));
     }
 
     @GuardedBy("this")
     private void start(Subscription subscription, Reference reference, boolean isRetry) {
-        if (followers.containsKey(reference)) return;
+        Key key = Key.of(reference, subscription.archive());
+        if (followers.containsKey(key)) return;
         if (followers.size() >= MAX_FOLLOWERS && subscription.pattern().name() == null) {
             log.warn("{} is not followed: this machine already follows {} artifacts", reference, MAX_FOLLOWERS);
             return;
         }
-        followers.put(reference, Follower.start(subscription, reference.name(), context, isRetry));
+        followers.put(key, FolderWorker.start(subscription, reference.name(), context, isRetry));
     }
 
     /** The artifact that a subscription names, or those that its wildcard has covered before. */
@@ -126,7 +156,7 @@ final class Followers {
     synchronized void close() throws InterruptedException {
         subscriptions = Map.of();
         all().forEach(follower -> follower.status().stop());
-        for (Follower follower : all()) follower.awaitStop();
+        for (FolderWorker follower : all()) follower.awaitStop();
         followers.clear();
     }
 }

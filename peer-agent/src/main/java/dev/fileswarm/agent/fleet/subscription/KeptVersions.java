@@ -58,7 +58,7 @@ final class KeptVersions {
         this.folder = folder;
         this.subscription = subscription;
         this.store = store;
-        this.retention = new Retention(folder, subscription.keep(), store);
+        this.retention = new Retention(folder, subscription.archive() ? 0 : subscription.keep(), store);
         this.status = status;
         this.notices = notices;
     }

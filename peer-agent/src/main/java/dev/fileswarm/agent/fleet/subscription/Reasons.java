@@ -5,7 +5,6 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.tracker.SubscriberReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -55,13 +54,12 @@ final class Reasons {
     }
 
     /** Keeps line feeds, replaces other control characters, and cuts the text to what the tracker accepts. */
-    static String forTracker(String reason) {
+    static String forTracker(String reason, int maxLength) {
         String plain = reason.replace("\r\n", "\n")
                 .replaceAll("\\e\\[[0-9;?]*[A-Za-z]", "")
                 .replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n]]", " ");
-        if (plain.length() <= SubscriberReport.MAX_REASON_LENGTH) return plain;
-        int end = SubscriberReport.MAX_REASON_LENGTH;
-        return plain.substring(0, Character.isLowSurrogate(plain.charAt(end)) ? end - 1 : end);
+        if (plain.length() <= maxLength) return plain;
+        return plain.substring(0, Character.isLowSurrogate(plain.charAt(maxLength)) ? maxLength - 1 : maxLength);
     }
 
     static String noLongerReader(Reference tag) {

@@ -3,9 +3,11 @@ package dev.fileswarm.agent.fleet.subscription;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SubscriberReport;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
+import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,6 +37,7 @@ final class Reporter {
 
     // Used by the loop's thread only.
     private Set<SubscriberReport> sent = Set.of();
+    private final Map<Archiver, List<Archive.Version>> sentArchives = new HashMap<>();
     private long resentNanos = System.nanoTime();
 
     /** Takes the semaphore that the followers release when a state has changed. */
@@ -56,13 +59,15 @@ final class Reporter {
     }
 
     private void report() throws IOException {
-        if (mustResend.getAndSet(false) || System.nanoTime() - resentNanos > RESEND_INTERVAL.toNanos()) {
+        boolean isRegistered = mustResend.getAndSet(false);
+        if (isRegistered) sentArchives.clear(); // one request each, so they are not repeated periodically
+        if (isRegistered || System.nanoTime() - resentNanos > RESEND_INTERVAL.toNanos()) {
             sent = Set.of();
             resentNanos = System.nanoTime();
         }
         Set<SubscriberReport> reports = new HashSet<>();
         Map<Follower, FollowerStatus.Snapshot> snapshots = new HashMap<>();
-        for (Follower follower : followers.all()) {
+        for (Follower follower : followers.all(Follower.class)) {
             FollowerStatus.Snapshot snapshot = follower.status().snapshot();
             snapshots.put(follower, snapshot);
             reportOf(follower, snapshot).ifPresent(reports::add);
@@ -74,6 +79,22 @@ final class Reporter {
         tracker.report(changed);
         sent = reports;
         snapshots.forEach((follower, snapshot) -> follower.status().markReported(snapshot));
+        reportArchives();
+    }
+
+    private void reportArchives() throws TrackerException {
+        List<Archiver> archivers = followers.all(Archiver.class);
+        sentArchives.keySet().retainAll(Set.copyOf(archivers));
+        for (Archiver archiver : archivers) {
+            List<Archive.Version> report = archiver.report();
+            if (report.isEmpty() || report.equals(sentArchives.get(archiver))) continue;
+            sentArchives.remove(archiver);
+            tracker.reportArchive(
+                    Objects.requireNonNull(archiver.reference().owner()),
+                    archiver.reference().name(),
+                    report);
+            sentArchives.put(archiver, report);
+        }
     }
 
     /** A tracker that was restored from a backup learns from a refusal which version numbers it has forgotten. */
@@ -103,6 +124,8 @@ final class Reporter {
                 progress.bytesTotal(),
                 progress.bytesPerSecond(),
                 progress.bytesReceived(),
-                progress.reason() == null ? null : Reasons.forTracker(progress.reason()));
+                progress.reason() == null
+                        ? null
+                        : Reasons.forTracker(progress.reason(), SubscriberReport.MAX_REASON_LENGTH));
     }
 }

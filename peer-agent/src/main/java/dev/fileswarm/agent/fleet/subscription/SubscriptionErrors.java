@@ -9,6 +9,8 @@ import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The errors that users get when they manage subscriptions. */
 final class SubscriptionErrors {
@@ -29,6 +31,14 @@ final class SubscriptionErrors {
                 ErrorCode.SUBSCRIPTION_NOT_FOUND,
                 "no such subscription: \"" + word + "\"",
                 Advice.of("list them: ").command("subscriptions"));
+    }
+
+    static AgentException ambiguous(String word, List<Subscription> matches) {
+        return new AgentException(
+                ErrorCode.SUBSCRIPTION_NOT_FOUND,
+                "several subscriptions match \"" + word + "\"",
+                "name the folder of one: "
+                        + matches.stream().map(Subscription::folder).collect(Collectors.joining(", ")));
     }
 
     static AgentException configured(Subscription subscription) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
@@ -32,9 +33,21 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
-    private record Contents(int format, List<Subscription> subscriptions) {
+    /** Releases before 0.4.0 ignore {@code archives}, and would follow one in {@code subscriptions} as a subscriber. */
+    private record Contents(
+            int format,
+            List<Subscription> subscriptions,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Subscription> archives) {
         Contents {
             subscriptions = List.copyOf(subscriptions);
+            archives = archives == null ? List.of() : List.copyOf(archives);
+        }
+
+        static Contents of(List<Subscription> all) {
+            return new Contents(
+                    FORMAT,
+                    all.stream().filter(one -> !one.archive()).toList(),
+                    all.stream().filter(Subscription::archive).toList());
         }
     }
 
@@ -46,7 +59,10 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         try {
             Contents contents = JSON.readValue(Files.readAllBytes(file), Contents.class);
             if (contents != null && contents.format() == FORMAT)
-                return new SubscriptionList(configured, contents.subscriptions());
+                return new SubscriptionList(
+                        configured,
+                        Stream.concat(contents.subscriptions().stream(), contents.archives().stream())
+                                .toList());
             problem = " is of another release";
         } catch (JacksonException e) {
             problem = " is damaged";
@@ -61,7 +77,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     }
 
     void save(Path home) throws IOException {
-        PrivateFiles.write(home.resolve(FILE_NAME), JSON.writeValueAsString(new Contents(FORMAT, stored)) + "\n");
+        PrivateFiles.write(home.resolve(FILE_NAME), JSON.writeValueAsString(Contents.of(stored)) + "\n");
     }
 
     /** The subscriptions in effect, by reference. */
@@ -118,7 +134,8 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     /** Finds the stored subscription with a pattern or a folder. A pattern without a tag will do if only one tag is followed. */
     Subscription findStored(String referenceOrFolder) throws AgentException {
         List<Subscription> matches = matching(referenceOrFolder);
-        if (matches.size() != 1) throw SubscriptionErrors.notFound(referenceOrFolder);
+        if (matches.size() > 1) throw SubscriptionErrors.ambiguous(referenceOrFolder, matches);
+        if (matches.isEmpty()) throw SubscriptionErrors.notFound(referenceOrFolder);
         if (configured.contains(matches.getFirst())) throw SubscriptionErrors.configured(matches.getFirst());
         return matches.getFirst();
     }

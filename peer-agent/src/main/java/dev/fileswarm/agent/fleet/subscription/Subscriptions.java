@@ -11,11 +11,13 @@ import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.tracker.FeedEvent;
 import dev.fileswarm.agent.tracker.FeedListener;
-import dev.fileswarm.agent.tracker.SubscriptionClient;
+import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerFeature;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.FileSystemException;
@@ -39,6 +41,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     private static final int MAX_DOWNLOADS = 4;
 
     private final Path home;
+    private final TrackerClient tracker;
     private final Artifacts artifacts;
     private final KnownFolders known;
     private final Followers followers;
@@ -65,20 +68,27 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     public Subscriptions(
             Path home,
             List<Subscription> configured,
-            SubscriptionClient tracker,
+            TrackerClient tracker,
             Artifacts artifacts,
             TreeAccess trees,
             Consumer<Advice> notices)
             throws AgentException, IOException {
         this.home = home;
+        this.tracker = tracker;
         this.artifacts = artifacts;
         this.list = SubscriptionList.load(home, configured);
         this.known = new KnownFolders(home);
         Semaphore changes = new Semaphore(0);
-        this.followers = new Followers(new Follower.Context(
-                trees, artifacts, known, new Semaphore(MAX_DOWNLOADS, /* fair= */ true), notices, changes::release));
-        this.reporter = new Reporter(tracker, artifacts, followers, changes);
-        this.sync = new TrackerSync(tracker, artifacts, followers, reporter, notices);
+        this.followers = new Followers(new FolderWorker.Context(
+                trees,
+                artifacts,
+                tracker.rollouts(),
+                known,
+                new Semaphore(MAX_DOWNLOADS, /* fair= */ true),
+                notices,
+                changes::release));
+        this.reporter = new Reporter(tracker.subscriptions(), artifacts, followers, changes);
+        this.sync = new TrackerSync(tracker.subscriptions(), artifacts, followers, reporter, notices);
     }
 
     /** Starts to follow the subscriptions. A home that has never had one makes no call to the tracker. */
@@ -107,6 +117,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         requireOpen();
         SubscriptionList before = list;
         SubscriptionList after = before.with(subscription);
+        if (subscription.archive()) TrackerProblems.requireFeature(tracker, TrackerFeature.ARCHIVES, "--archive");
         artifacts.pinOwner(subscription.pattern().owner());
         requireFolder(subscription);
         known.findInherited(subscription);
@@ -160,7 +171,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         } else { // an agent that lives for this command must not begin the other subscriptions' updates
             list.without(removed).save(home);
             list = list.without(removed);
-            sync.setPatterns(patternsOf(list));
+            sync.setSubscriptions(list.all());
         }
         try {
             sync.sync();
@@ -187,11 +198,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         isFollowing = true;
         known.retain(next.all());
         followers.follow(next.all(), retried);
-        sync.setPatterns(patternsOf(next));
-    }
-
-    private static List<TagPattern> patternsOf(SubscriptionList subscriptions) {
-        return subscriptions.all().stream().map(Subscription::pattern).toList();
+        sync.setSubscriptions(next.all());
     }
 
     private void startLoops() {
@@ -209,7 +216,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     public List<SubscriptionStatus> list() {
         SubscriptionList subscriptions = list;
         if (!isFollowing) return subscriptions.statusesOnDisk();
-        List<Follower> all = followers.all();
+        List<FolderWorker> all = followers.all();
         List<SubscriptionStatus> statuses = new ArrayList<>();
         for (Subscription subscription : subscriptions.all()) {
             SubscriberProgress unassigned = SubscriberProgress.waitingBecause(whyUnassigned(subscription));
@@ -227,12 +234,15 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         if (known.hasLostState(subscription)) return Advice.of(Reasons.lostState(subscription));
         String hint = hints.get(subscription.pattern());
         return Objects.requireNonNullElse(
-                sync.problem(), Advice.of("nothing has been pushed to this tag" + (hint == null ? "" : "; " + hint)));
+                sync.problemOf(subscription),
+                Advice.of(
+                        "nothing has been pushed" + (subscription.followedTag().isPresent() ? " to this tag" : "")
+                                + (hint == null ? "" : "; " + hint)));
     }
 
     private SubscriptionStatus statusOf(
-            Follower follower, SubscriptionList subscriptions, SubscriberProgress unassigned) {
-        FollowerStatus.Snapshot status = follower.status().snapshot();
+            FolderWorker follower, SubscriptionList subscriptions, SubscriberProgress unassigned) {
+        FollowerStatus.Snapshot status = follower.snapshot();
         Goal goal = status.goal();
         SubscriberProgress withoutGoal = artifacts.grants().isRevoked(follower.reference())
                 ? SubscriberProgress.waiting(Reasons.noLongerReader(follower.reference()))

@@ -7,14 +7,18 @@ import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.tracker.Assignment;
+import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +40,9 @@ final class TrackerSync {
     /** Events announce every change, so this only repairs a lost one. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
+    /** An archive follows many tags of each artifact. */
+    private static final int MAX_ASSIGNMENTS = 20 * Followers.MAX_FOLLOWERS;
+
     private final SubscriptionClient tracker;
     private final Artifacts artifacts;
     private final Followers followers;
@@ -43,7 +50,8 @@ final class TrackerSync {
     private final Consumer<Advice> notices;
     private final TrackerLoop loop = new TrackerLoop("read assignments", POLL_INTERVAL, new Semaphore(0), this::sync);
     private final AtomicBoolean mustRegister = new AtomicBoolean(true);
-    private volatile List<TagPattern> patterns = List.of();
+    private volatile List<Subscription> subscriptions = List.of();
+    private volatile boolean refusesArchives;
     private volatile @Nullable Advice problem = Advice.of("the tracker has not answered yet");
 
     /** Keeps the answers of the tracker in order. */
@@ -73,15 +81,17 @@ final class TrackerSync {
         return loop;
     }
 
-    /** Why the last round failed; null if it succeeded. */
+    /** Why the last round failed for a subscription; null if it succeeded. */
     @Nullable
-    Advice problem() {
+    Advice problemOf(Subscription subscription) {
+        if (refusesArchives && subscription.archive())
+            return Advice.of("the tracker is too old for archives; ask its operator to upgrade it");
         return problem;
     }
 
     /** Sets what the next round registers. */
-    void setPatterns(List<TagPattern> wanted) {
-        patterns = List.copyOf(wanted);
+    void setSubscriptions(List<Subscription> wanted) {
+        subscriptions = List.copyOf(wanted);
         mustRegister.set(true);
     }
 
@@ -96,7 +106,7 @@ final class TrackerSync {
         lock.lockInterruptibly();
         try {
             register();
-            if (!patterns.isEmpty()) assign(tracker.assignments(2 * Followers.MAX_FOLLOWERS));
+            if (!subscriptions.isEmpty()) assign(tracker.assignments(MAX_ASSIGNMENTS));
             pinOwners();
             problem = null;
         } catch (TrackerException e) {
@@ -110,7 +120,7 @@ final class TrackerSync {
     private void register() throws TrackerException {
         if (!mustRegister.getAndSet(false)) return;
         try {
-            tracker.replace(patterns);
+            replace(subscriptions);
         } catch (TrackerException e) {
             mustRegister.set(true);
             throw e;
@@ -118,10 +128,35 @@ final class TrackerSync {
         reporter.resend();
     }
 
+    /** An earlier tracker still gets the other subscriptions. It never hears of an archive as a subscriber. */
+    private void replace(List<Subscription> all) throws TrackerException {
+        List<SubscriptionClient.Entry> tags = entries(all, /* isArchive= */ false);
+        try {
+            tracker.replace(tags, entries(all, /* isArchive= */ true));
+            refusesArchives = false;
+        } catch (TrackerProblemException e) {
+            if (!e.is(ProblemCode.UNKNOWN_FIELD)) throw e;
+            refusesArchives = true;
+            mustRegister.set(true);
+            tracker.replace(tags, List.of());
+        }
+    }
+
+    private static List<SubscriptionClient.Entry> entries(List<Subscription> all, boolean isArchive) {
+        return all.stream()
+                .filter(one -> one.archive() == isArchive)
+                .map(one -> new SubscriptionClient.Entry(
+                        one.pattern().owner(),
+                        one.pattern().name(),
+                        one.followedTag().map(Reference.Tag::name).orElse(null)))
+                .toList();
+    }
+
     /** An entry of the settings has no command that pins its owner, and its first version may come much later. */
     @GuardedBy("lock")
     private void pinOwners() throws IOException {
-        for (TagPattern pattern : patterns) {
+        for (Subscription subscription : subscriptions) {
+            TagPattern pattern = subscription.pattern();
             try {
                 if (!pinned.contains(pattern.owner())) artifacts.pinOwner(pattern.owner());
                 pinned.add(pattern.owner());
@@ -133,26 +168,64 @@ final class TrackerSync {
 
     @GuardedBy("lock")
     private void assign(List<Assignment> assignments) throws IOException {
-        Set<Follower> unassigned = new HashSet<>(followers.all());
         Map<SignedTag, ArtifactVersion> stillVerified = new HashMap<>();
+        assignFollowers(assignments, stillVerified);
+        Map<Archiver, List<Assignment>> archived = new HashMap<>();
+        for (Assignment assignment : assignments)
+            followers
+                    .archiverOf(assignment.reference())
+                    .filter(_ -> !refusesArchives)
+                    .ifPresent(archiver -> archived.computeIfAbsent(archiver, _ -> new ArrayList<>())
+                            .add(assignment));
+        for (Archiver archiver : followers.all(Archiver.class))
+            assignArchiver(archiver, archived.getOrDefault(archiver, List.of()), stillVerified);
+        verified = Map.copyOf(stillVerified);
+    }
+
+    @GuardedBy("lock")
+    private void assignArchiver(
+            Archiver archiver, List<Assignment> assignments, Map<SignedTag, ArtifactVersion> stillVerified)
+            throws IOException {
+        Map<Reference, Goal> tags = new HashMap<>();
+        Map<Assignment, Advice> refused = new HashMap<>();
         for (Assignment assignment : assignments) {
-            Follower follower = followers.of(assignment.reference()).orElse(null);
+            try {
+                tags.put(assignment.reference(), Goal.of(assignment, verify(assignment, stillVerified), null));
+            } catch (AgentException e) {
+                if (e.kind() != AgentException.Kind.INTEGRITY)
+                    return; // with a tag missing, its version would look surplus
+                refused.put(assignment, Reasons.of(e));
+            }
+        }
+        archiver.assign(tags, refused);
+    }
+
+    @GuardedBy("lock")
+    private ArtifactVersion verify(Assignment assignment, Map<SignedTag, ArtifactVersion> stillVerified)
+            throws AgentException, IOException {
+        ArtifactVersion known = verified.get(assignment.move());
+        if (known == null)
+            known = artifacts.accept(assignment.reference(), assignment.move()).withoutCopyCount();
+        stillVerified.put(assignment.move(), known);
+        return known;
+    }
+
+    @GuardedBy("lock")
+    private void assignFollowers(List<Assignment> assignments, Map<SignedTag, ArtifactVersion> stillVerified)
+            throws IOException {
+        Set<Follower> unassigned = new HashSet<>(followers.all(Follower.class));
+        for (Assignment assignment : assignments) {
+            Follower follower = followers.followerOf(assignment.reference()).orElse(null);
             if (follower == null) continue; // this machine has not subscribed to it
             unassigned.remove(follower);
             try {
-                ArtifactVersion version = verified.get(assignment.move());
-                if (version == null)
-                    version = artifacts
-                            .accept(follower.reference(), assignment.move())
-                            .withoutCopyCount();
-                stillVerified.put(assignment.move(), version);
-                follower.assign(goal(assignment, version, follower));
+                follower.assign(goal(assignment, verify(assignment, stillVerified), follower));
             } catch (AgentException e) {
                 if (e.kind() == AgentException.Kind.INTEGRITY) refuse(follower, assignment, Reasons.of(e));
                 else log.info("{} is not verified yet: {}", follower.reference(), e.getMessage());
             }
         }
-        verified = stillVerified;
+
         unassigned.forEach(follower -> follower.status().assign(null));
     }
 

@@ -50,7 +50,8 @@ final class VersionStore {
     private final Artifacts artifacts;
     private final ContentCheck contents;
 
-    VersionStore(SubscribedFolder folder, Subscription subscription, Follower.Context context, ContentCheck contents) {
+    VersionStore(
+            SubscribedFolder folder, Subscription subscription, FolderWorker.Context context, ContentCheck contents) {
         this.folder = folder;
         this.subscription = subscription;
         this.trees = context.trees();

@@ -49,9 +49,6 @@ final class OldVersions {
                 needs.putIfAbsent(subscriber.liveVersion(), "live on " + subscriber.peer());
         }
         String wayBack = "rollback target of " + tag;
-        move.previous().ifPresent(previous -> needs.putIfAbsent(previous.number(), wayBack));
-        tracker.rollouts().history(owner, name, tag).furtherTargets().stream()
-                .findFirst()
-                .ifPresent(target -> needs.putIfAbsent(target.number(), wayBack));
+        tracker.rollouts().history(owner, name, tag).waysBack().forEach(number -> needs.putIfAbsent(number, wayBack));
     }
 }

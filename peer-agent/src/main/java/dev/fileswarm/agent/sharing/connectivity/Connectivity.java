@@ -68,7 +68,7 @@ public final class Connectivity implements ConnectivityService, FeedListener {
             if (paths.unreachable().isEmpty() || reporter.awaitState() != State.CLOSED) return Optional.empty();
             return Optional.of("no path to " + paths.describeUnreachable()
                     + ": this machine is behind NAT or a firewall, and cannot connect there either; open a port on"
-                    + " one side, or subscribe a machine that both sides can reach");
+                    + " one side, or subscribe a machine that both sides can reach, with --archive");
         } catch (TrackerException e) {
             log.debug("Cannot check the paths to the subscribers: {}", e.getMessage());
             return Optional.empty();

@@ -156,7 +156,7 @@ final class Reachability {
             String found = "no path to " + paths.describeUnreachable();
             String why = "this machine is behind NAT or a firewall, and cannot connect there either";
             String advice =
-                    "set \"port-range\" on one side and open or forward that port, or subscribe a machine that both sides can reach";
+                    "set \"port-range\" on one side and open or forward that port, or subscribe a machine that both sides can reach, with --archive";
             boolean isIsolated = paths.connected() == null && paths.untried() == 0;
             return isIsolated ? wrong(found, why, advice) : Finding.caution(ABOUT, found, why, advice);
         }

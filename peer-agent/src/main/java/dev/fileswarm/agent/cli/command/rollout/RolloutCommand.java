@@ -183,6 +183,9 @@ public final class RolloutCommand extends Command {
         RolloutDisplay display = new RolloutDisplay(invocation());
         display.print(snapshot, all);
         display.explainObstacles(snapshot);
+        ask(reference, tracker -> tracker.rollouts().archives(owner, reference.name())).stream()
+                .filter(archive -> archive.follows(tag))
+                .forEach(archive -> output().note(archive.describe(rollout.version())));
         if (snapshot.subscribers().isEmpty()) display.explainNoSubscribers(snapshot);
         else if (!output().isJson()) advise(snapshot);
         if (snapshot.subscribers().isEmpty() || tag.equals(Reference.Tag.LATEST))

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
@@ -38,6 +39,7 @@ final class RolloutFailures {
             case WatchResult.TimedOut late -> throw timedOut(late.snapshot(), late.missing(), goal.timeout());
             case WatchResult.Unseen _ -> throw timedOutUnseen(id.reference(), goal.timeout());
             case WatchResult.TooFewCopies few -> throw tooFewCopies(id.versionReference(), few.count(), goal);
+            case WatchResult.NotArchived archive -> throw notArchived(id, archive, goal.timeout());
             case WatchResult.Superseded moved -> throw superseded(id.version(), moved.newer());
             case WatchResult.Removed _ -> throw removed(id.reference());
         }
@@ -83,7 +85,9 @@ final class RolloutFailures {
                     TIMED_OUT,
                     after(timeout) + snapshot.subject() + " is live nowhere",
                     "nobody subscribes to it",
-                    Advice.of("on each machine: ").and(snapshot.subscribeCommand()));
+                    Advice.of("on each machine: ")
+                            .and(snapshot.subscribeCommand())
+                            .and("; to wait only for an archive or a download, use --wait-copies 1"));
         }
         RolloutSnapshot late = missing.isEmpty() ? snapshot : new RolloutSnapshot(snapshot.rollout(), missing);
         String why = Stream.of(State.values())
@@ -116,6 +120,19 @@ final class RolloutFailures {
                 after(timeout) + "the state of " + tag + " is unknown",
                 "the tracker is not answering, or has lost the move",
                 keepWatching(tag));
+    }
+
+    private static CommandFailure notArchived(RolloutId id, WatchResult.NotArchived result, Duration timeout) {
+        String message = id.versionReference() + " is not archived";
+        String why = Printable.of(result.why());
+        if (result.timedOut())
+            return CommandFailure.failed(TIMED_OUT, after(timeout) + message, why, keepWatching(id.reference()));
+        return CommandFailure.failed(
+                "archive-failed",
+                message,
+                why,
+                Advice.of("the rollout is not affected; repair the archive, which tries again by itself, and check: ")
+                        .command("versions " + ShellWord.of(id.owner() + "/" + id.name())));
     }
 
     private static CommandFailure tooFewCopies(Reference version, int copies, Goal goal) {

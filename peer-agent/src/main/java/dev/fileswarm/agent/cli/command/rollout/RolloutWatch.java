@@ -115,6 +115,7 @@ public final class RolloutWatch implements RolloutsService.WatchListener {
                 id.counter(),
                 goal.live() && !fields.containsKey("rollout"),
                 goal.requirement(),
+                goal.live() || invocation.isJob(),
                 goal.copies(),
                 goal.endsIfSuperseded(),
                 invocation.config().name().orElse(null),

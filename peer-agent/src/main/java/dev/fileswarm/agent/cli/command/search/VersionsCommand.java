@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
@@ -9,9 +11,12 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.tracker.Archive;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -25,7 +30,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "BY is the owner or writer who pushed the version. COPIES is the number of online",
-            "machines that hold all of it.",
+            "machines that hold all of it. The versions in each archive follow the table.",
             "",
             "Examples:",
             "  fileswarm versions anna/model",
@@ -62,23 +67,48 @@ public final class VersionsCommand extends Command {
                         agent.trees().versions(reference, oneMore),
                         agent.trees().tags(reference)));
         List<ArtifactVersion> versions = listing.versions();
+        List<Archive> archives = versions.isEmpty() ? List.of() : archivesOf(versions.getFirst());
         Table table = new Table(
                         output(), "version", "VERSION", "TAGS", "BY", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE")
                 .optional("FILES", "BY");
         versions.stream().limit(limit).forEach(version -> {
             List<String> tags = listing.tagsOf(version);
+            Map<String, Object> details = new LinkedHashMap<>(Map.of("tags", tags, "pushedBy", version.pushedBy()));
+            if (!archives.isEmpty())
+                details.put(
+                        "archivedOn",
+                        archives.stream()
+                                .filter(archive -> archive.has(version.number()))
+                                .map(Archive::peer)
+                                .toList());
             ArtifactRows.add(
                     table,
                     version,
-                    Map.of("tags", tags, "pushedBy", version.pushedBy()),
+                    details,
                     "v" + version.number(),
                     tags.isEmpty() ? "-" : String.join(",", tags),
                     version.pushedBy());
         });
         table.print("no versions");
+        archives.forEach(archive -> noteArchived(archive, versions));
         boolean isCut = versions.size() > limit;
         if (isCut) output().note("there are older versions; --limit N shows more");
         output().result(Map.of("count", table.size(), "cut", isCut));
         return ExitStatus.OK;
+    }
+
+    private List<Archive> archivesOf(ArtifactVersion version) throws IOException {
+        return member().read(tracker ->
+                tracker.rollouts().archives(new PeerName(version.owner()), new ArtifactName(version.name())));
+    }
+
+    /** No column, because programs read the table by position. */
+    private void noteArchived(Archive archive, List<ArtifactVersion> versions) {
+        StringJoiner numbers = new StringJoiner(", ").setEmptyValue("nothing");
+        versions.stream()
+                .limit(limit)
+                .filter(version -> archive.has(version.number()))
+                .forEach(version -> numbers.add("v" + version.number()));
+        output().note("archived on " + archive.peer() + (archive.online() ? "" : " (offline)") + ": " + numbers);
     }
 }

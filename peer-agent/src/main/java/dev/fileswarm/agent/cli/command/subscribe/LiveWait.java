@@ -36,7 +36,8 @@ final class LiveWait {
     /** Returns the statuses of this subscription, of which there is at least one. */
     List<SubscriptionStatus> statuses() throws AgentException, IOException {
         List<SubscriptionStatus> statuses = subscriptions.list().stream()
-                .filter(status -> status.subscription().pattern().equals(subscription.pattern()))
+                .filter(status -> status.subscription().pattern().equals(subscription.pattern())
+                        && status.subscription().archive() == subscription.archive())
                 .toList();
         if (!statuses.isEmpty()) return statuses;
         throw new AgentException(
@@ -53,7 +54,9 @@ final class LiveWait {
                 List<SubscriptionStatus> statuses = awaited();
                 statuses.forEach(LiveWait::requireNotFailed);
                 Optional<SubscriptionStatus> pending = statuses.stream()
-                        .filter(status -> status.progress().state() != State.LIVE && status.readyVersion() == null)
+                        .filter(status -> status.progress().state() != State.LIVE
+                                && status.progress().state() != State.ARCHIVED
+                                && status.readyVersion() == null)
                         .findFirst();
                 if (pending.isEmpty()) {
                     statuses.forEach(this::tellLive);
@@ -108,6 +111,10 @@ final class LiveWait {
     }
 
     private void tellLive(SubscriptionStatus status) {
+        if (subscription.archive()) {
+            output.done(status.artifact() + " is archived in " + status.folder() + "/versions");
+            return;
+        }
         output.done(status.artifact() + " is live at v" + status.liveVersion() + " in " + status.folder() + "/current");
         if (status.progress().state() != State.LIVE)
             output.note(Advice.of("that is the last good version; v" + status.wantedVersion()

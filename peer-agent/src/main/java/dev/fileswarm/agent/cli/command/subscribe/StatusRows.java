@@ -33,6 +33,7 @@ final class StatusRows {
         fields.put("maxSize", subscription.maxBytes());
         fields.put("onUpdate", subscription.onUpdate());
         fields.put("configured", status.configured());
+        if (subscription.archive()) fields.put("archive", true);
         if (!status.leftovers().isEmpty())
             fields.put(
                     "leftovers",
@@ -58,6 +59,7 @@ final class StatusRows {
     static String versions(SubscriptionStatus status) {
         String live = status.liveVersion() == null ? "none" : "v" + status.liveVersion();
         Long wanted = status.wantedVersion();
+        if (status.subscription().archive() && wanted != null) return "v" + wanted;
         return wanted == null || wanted.equals(status.liveVersion()) ? live : live + " -> v" + wanted;
     }
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  fileswarm subscribe anna/model --into /srv/model --wait",
             "  fileswarm subscribe anna/app:stable --into app --on-update ./restart.sh",
-            "  fileswarm subscribe 'anna/*' --into /srv/archive --keep 20"
+            "  fileswarm subscribe 'anna/*' --archive --into /srv/archive --keep 20"
         })
 public final class SubscribeCommand extends Command implements WritesFolder {
     @Parameters(index = "0", paramLabel = "OWNER/NAME[:TAG]", description = "What to follow. It need not exist yet.")
@@ -56,6 +56,12 @@ public final class SubscribeCommand extends Command implements WritesFolder {
             paramLabel = "N",
             description = "Keep this many versions, including the current one (default: 2).")
     int keep = Subscription.DEFAULT_KEEP;
+
+    @Option(
+            names = "--archive",
+            description =
+                    "Only keep and serve copies: of all tags unless one is named, their rollback targets, and --keep more.")
+    boolean archive;
 
     @Option(names = "--max-size", paramLabel = "SIZE", description = "Refuse versions larger than this.")
     @Nullable
@@ -75,7 +81,7 @@ public final class SubscribeCommand extends Command implements WritesFolder {
     @Option(names = "--outside-links", description = "Allow links that point outside the artifact.")
     boolean outsideLinks;
 
-    @Option(names = "--wait", description = "Return once the version is live.")
+    @Option(names = "--wait", description = "Return once the version is live, or the last good one during a rollout.")
     boolean waits;
 
     @Option(names = "--timeout", paramLabel = "D", description = "With --wait, fail after this long (default: 30m).")
@@ -93,7 +99,8 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         Duration waitLimit = waitLimit();
         SubscriptionsService subscriptions = agent().subscriptions();
         subscriptions.subscribe(subscription);
-        output().done("subscribed to " + subscription.reference() + " in " + subscription.folder());
+        output().done((archive ? "archiving " : "subscribed to ") + subscription.reference() + " in "
+                + subscription.folder());
 
         if (onUpdate != null)
             HookAdvice.of(onUpdate, surroundings().environment()).ifPresent(output()::warn);
@@ -118,7 +125,8 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         String folder =
                 surroundings().resolve(Tilde.expand(into, surroundings())).toString();
         try {
-            return new Subscription(reference, folder, keep, maxBytes, onUpdate, hookLimit.toSeconds(), outsideLinks);
+            return new Subscription(
+                    reference, folder, keep, maxBytes, onUpdate, hookLimit.toSeconds(), outsideLinks, archive);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     String.valueOf(e.getMessage()),

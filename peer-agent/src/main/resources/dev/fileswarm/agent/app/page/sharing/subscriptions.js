@@ -32,6 +32,7 @@ const STATES = {
   downloading: { word: 'Downloading', tone: 'info' },
   staged: { word: 'Staged', tone: 'accent' },
   live: { word: 'Live', tone: 'success' },
+  archived: { word: 'Archived', tone: 'success' },
   failed: { word: 'Failed', tone: 'danger' },
 };
 

@@ -1,0 +1,167 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.tracker.RolloutClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the folder of one artifact up to date, on a thread of its own. Thread-safe. */
+abstract sealed class FolderWorker permits Follower, Archiver {
+    private static final Logger log = LoggerFactory.getLogger(FolderWorker.class);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Neither a released lock nor a mounted disk is announced. */
+    static final Duration FOLDER_BACKOFF = Duration.ofSeconds(1);
+
+    /**
+     * What all workers share.
+     *
+     * @param notices receives a line for the user
+     * @param onChange hears that a state should be reported
+     */
+    record Context(
+            TreeAccess trees,
+            Artifacts artifacts,
+            RolloutClient rollouts,
+            KnownFolders known,
+            Semaphore downloadSlots,
+            Consumer<Advice> notices,
+            Runnable onChange) {}
+
+    final Subscription subscription;
+    final Reference reference;
+    final String artifact;
+    final Path path;
+    final Context context;
+    final FollowerStatus status;
+
+    private final ContentCheck contents;
+    private volatile @Nullable Thread thread;
+
+    FolderWorker(Subscription subscription, ArtifactName name, Context context) {
+        this.subscription = subscription;
+        this.reference = subscription.pattern().of(name);
+        this.artifact = reference.owner() + "/" + name;
+        this.path = subscription.folderOf(name);
+        this.context = context;
+        this.status = new FollowerStatus(context.onChange());
+        this.contents = new ContentCheck(status::isStopping);
+    }
+
+    /**
+     * Starts to work on one artifact of a subscription.
+     *
+     * @param isRetry whether a failure that the folder has recorded is forgotten
+     */
+    static FolderWorker start(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
+        FolderWorker worker = subscription.archive()
+                ? new Archiver(subscription, name, context)
+                : new Follower(subscription, name, context, isRetry);
+        worker.thread = Thread.ofVirtual().name("follow " + worker.reference).start(() -> {
+            try {
+                worker.run();
+            } catch (InterruptedException e) {
+                log.debug("the subscription to {} was interrupted", worker.reference);
+            }
+        });
+        return worker;
+    }
+
+    /** Works until {@link FollowerStatus#stop}. */
+    abstract void run() throws InterruptedException;
+
+    /** Checks the folder again now. */
+    void reconsider() {
+        status.reconsider();
+    }
+
+    /** The state that the user sees. */
+    FollowerStatus.Snapshot snapshot() {
+        return status.snapshot();
+    }
+
+    Subscription subscription() {
+        return subscription;
+    }
+
+    Reference reference() {
+        return reference;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    FollowerStatus status() {
+        return status;
+    }
+
+    /** Waits for the end after {@link FollowerStatus#stop}. A hook that was cut short runs again at the next start. */
+    void awaitStop() throws InterruptedException {
+        if (!Objects.requireNonNull(thread).join(STOP_TIMEOUT))
+            log.warn("the subscription to {} does not stop", reference);
+    }
+
+    /** Deletes unfinished downloads. Call this after the follower has stopped. */
+    void discardUnfinished() throws InterruptedException {
+        if (!SubscribedFolder.isSubscribed(path)) return;
+        try (SubscribedFolder folder = open()) {
+            versionsIn(folder).retention().discardUnfinished(Set.of());
+        } catch (AgentException | IOException | CancellationException e) {
+            log.warn("cannot delete the unfinished downloads in {}: {}", path, e.getMessage());
+        }
+    }
+
+    /** Applies the retention rule, and tells the user once what it had to leave. */
+    void prune(KeptVersions versions, Set<Long> wanted) throws IOException, InterruptedException {
+        List<Leftover> leftovers = versions.retention().prune(wanted);
+        List<String> known =
+                status.snapshot().leftovers().stream().map(Leftover::folder).toList();
+        status.showLeftovers(leftovers);
+        for (Leftover left : leftovers) {
+            if (!known.contains(left.folder()))
+                context.notices().accept(Advice.of("kept " + left.folder() + ": " + left.reason()));
+        }
+    }
+
+    boolean isEnding(Exception problem) {
+        return status.isStopping() || is(problem, ErrorCode.AGENT_ENDING);
+    }
+
+    static boolean is(Exception problem, ErrorCode code) {
+        return problem instanceof AgentException refusal && refusal.is(code);
+    }
+
+    SubscribedFolder open() throws AgentException, IOException {
+        if (subscription.pattern().name() == null) SubscribedFolder.requireOwnOrAbsent(path);
+        SubscribedFolder folder = SubscribedFolder.open(path, artifact);
+        context.known().remember(subscription);
+        return folder;
+    }
+
+    KeptVersions versionsIn(SubscribedFolder folder) {
+        return new KeptVersions(
+                folder,
+                subscription,
+                new VersionStore(folder, subscription, context, contents),
+                status,
+                context.notices());
+    }
+}

@@ -1,0 +1,56 @@
+package dev.fileswarm.agent.app.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.agent.tracker.TrackerFeature;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+/** No earlier release may take an archive for a subscriber. */
+class ArchiveCompatibilityTest extends SubscriberFixture {
+    @Test
+    void the_command_refuses_an_earlier_tracker() throws Exception {
+        agents.tracker.features = EnumSet.complementOf(EnumSet.of(TrackerFeature.ARCHIVES));
+
+        assertThat(TreeAgents.failureOf(this::archive).code()).isEqualTo("tracker-too-old");
+        assertThat(ben().list()).isEmpty();
+    }
+
+    @Test
+    void after_a_downgrade_only_the_other_subscriptions_are_followed() throws Exception {
+        archive();
+        ben().subscribe(Subscription.of("anna/other", folder.resolve("other").toString()));
+        agents.stop("ben");
+        tracker.forgetPeers();
+        agents.tracker.intercept(
+                request -> request.getBody() != null && request.getBody().utf8().contains("\"archives\"")
+                        ? FakeTracker.problem(400, "unknown-field", "archives")
+                        : null);
+        agents.agent("ben").goOn();
+
+        await(status -> status.progress().explanation().text().contains("too old for archives")
+                && tracker.subscriptionsOf("ben") != null);
+        assertThat(tracker.subscriptionsOf("ben"))
+                .isEqualTo(List.of(Map.of("owner", "anna", "name", "other", "tag", "latest")));
+        try (Stream<Path> files = Files.find(folder, 3, (file, _) -> file.endsWith("subscriptions.json"))) {
+            assertThat(new JsonMapper()
+                            .readTree(files.findFirst().orElseThrow())
+                            .path("subscriptions")
+                            .findValuesAsString("reference"))
+                    .as("what an earlier agent reads")
+                    .containsExactly("anna/other");
+        }
+    }
+
+    private void archive() throws Exception {
+        ben().subscribe(new Subscription(APP, into.toString(), 2, null, null, 60, false, true));
+    }
+}

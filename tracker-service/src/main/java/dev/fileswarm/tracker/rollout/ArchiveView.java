@@ -1,0 +1,25 @@
+package dev.fileswarm.tracker.rollout;
+
+import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+@Schema(name = "Archive", description = "A peer that keeps copies of an artifact's versions, and uses none.")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record ArchiveView(
+        @Schema(requiredMode = REQUIRED, example = "vault") String peer,
+        @Schema(requiredMode = REQUIRED) boolean online,
+
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "Whether it is offline, but may be reconnecting after an outage of the tracker.")
+        boolean recovering,
+
+        @Schema(description = "The tag that it follows; absent for all.") @Nullable
+        String tag,
+
+        @Schema(requiredMode = REQUIRED, description = "From its last report.")
+        List<ArchiveReport.Version> versions) {}
