@@ -33,6 +33,24 @@ class RolloutSimulationTest {
         assertThat(fullBatches).as("runs that used the whole batch").isGreaterThan(SEEDS / 2);
     }
 
+    @Test
+    void under_an_autoscaler_a_deadly_version_is_contained_and_a_good_one_is_released() {
+        Set<Phase> joinedIn = EnumSet.noneOf(Phase.class);
+        int seeds = SEEDS / 5;
+        int killedCanaries = 0;
+        int killedOthers = 0;
+        for (int seed = 0; seed < seeds; seed++) {
+            AutoscaledFleet fleet = new AutoscaledFleet(seed);
+            fleet.rollOut(AutoscaledFleet.Version.GOOD);
+            killedCanaries += fleet.rollOut(AutoscaledFleet.Version.KILLS_ALL);
+            killedOthers += fleet.rollOut(AutoscaledFleet.Version.SPARES_CANARIES);
+            fleet.rollOut(AutoscaledFleet.Version.GOOD);
+            joinedIn.addAll(fleet.joinedIn);
+        }
+        assertThat(joinedIn).containsExactly(Phase.values());
+        assertThat(List.of(killedCanaries, killedOthers)).allMatch(killed -> killed >= seeds);
+    }
+
     private static final class Simulation {
         private final int seed;
         private final SplittableRandom random;

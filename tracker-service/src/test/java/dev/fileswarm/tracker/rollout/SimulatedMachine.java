@@ -63,6 +63,24 @@ final class SimulatedMachine {
         return hook != null;
     }
 
+    boolean isSwitchingTo(int move) {
+        return hook != null && hook.move() == move;
+    }
+
+    /** A canary's agent waits for this before it switches. */
+    boolean hasReported() {
+        return reported.equals(actual);
+    }
+
+    boolean isStaged() {
+        return actual.state() == SubscriberState.STAGED;
+    }
+
+    /** A new machine goes live with the last good version. */
+    void startWith(int move) {
+        liveMove = move;
+    }
+
     boolean runs(int move) {
         return liveMove == move;
     }
