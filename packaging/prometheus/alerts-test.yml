@@ -26,6 +26,12 @@ tests:
         values: 0+100x90
       - series: 'fileswarm_agent_gateway_requests_total{status="503"}'
         values: 0+1x90
+      - series: 'fileswarm_store_up'
+        values: 1x88 0 0
+      - series: 'fileswarm_agent_gateway_hub_misses_total{reason="no-file"}'
+        values: 0+50x90
+      - series: 'fileswarm_agent_gateway_hub_misses_total{reason="unavailable"}'
+        values: 0x85 9x4
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 90m
@@ -69,3 +75,24 @@ tests:
           - { labels: '{alertname="FileswarmAgentNotReady"}', value: 1 }
           - { labels: '{alertname="FileswarmSubscriptionFailed"}', value: 1 }
           - { labels: '{alertname="FileswarmGatewayErrors"}', value: 1 }
+
+  - name: a store, a hub or a mirror that is down is named as the cause
+    interval: 1m
+    input_series:
+      - series: 'up{job="fileswarm-tracker"}'
+        values: 1x30
+      - series: 'fileswarm_store_up'
+        values: 0x30
+      - series: 'fileswarm_agent_gateway_requests_total{status="429"}'
+        values: 0+10x30
+      - series: 'fileswarm_agent_gateway_hub_misses_total{reason="unavailable"}'
+        values: 0+5x30
+      - series: 'fileswarm_agent_gateway_hub_misses_total{reason="mirror-offline"}'
+        values: 0+5x30
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{alertname="FileswarmStoreDown"}', value: 1 }
+          - { labels: '{alertname="FileswarmGatewayErrors"}', value: 1 }
+          - { labels: '{alertname="FileswarmModelsUnavailable"}', value: 2 }

@@ -9,6 +9,13 @@ groups:
           severity: critical
         annotations:
           summary: 'The tracker at {{ $labels.instance }} does not answer.'
+      - alert: FileswarmStoreDown
+        expr: fileswarm_store_up == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The tracker at {{ $labels.instance }} gets no answer from its store.'
       - alert: FileswarmRolloutHalted
         expr: max by (job) (fileswarm_rollouts{phase="halted"}) > 0
         for: 1m
@@ -63,10 +70,17 @@ groups:
           summary: '{{ $labels.artifact }} failed on {{ $labels.instance }}. Run "fileswarm subscriptions" there.'
       - alert: FileswarmGatewayErrors
         expr: |
-          sum without (status) (rate(fileswarm_agent_gateway_requests_total{status=~"5.."}[5m]))
+          sum without (status) (rate(fileswarm_agent_gateway_requests_total{status=~"429|5.."}[5m]))
             / sum without (status) (rate(fileswarm_agent_gateway_requests_total[5m])) > 0.05
         for: 10m
         labels:
           severity: warning
         annotations:
           summary: 'The gateway on {{ $labels.instance }} fails over 5% of its requests.'
+      - alert: FileswarmModelsUnavailable
+        expr: rate(fileswarm_agent_gateway_hub_misses_total{reason=~"unavailable|mirror-offline|no-source|no-space|mismatch"}[5m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The gateway on {{ $labels.instance }} cannot get models ({{ $labels.reason }}). Check the mirror and the hub.'

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import io.micrometer.core.instrument.Gauge;
+import dev.fileswarm.tracker.store.StoreGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Clock;
@@ -13,17 +13,10 @@ import org.springframework.context.annotation.Configuration;
 class PeerConfiguration {
     /** Counted in the store when somebody asks: every tracker of a cluster says the same. */
     @Bean
-    MeterBinder peersOnline(PeerStore peers, Clock clock) {
-        return (MeterRegistry registry) -> Gauge.builder("fileswarm.peers.online", () -> count(peers, clock))
+    MeterBinder peersOnline(PeerStore peers, Clock clock, StoreGauges store) {
+        return (MeterRegistry registry) -> store.gauge(
+                        "fileswarm.peers.online", () -> peers.countOnline(clock.instant()))
                 .description("Peers whose lease has not ended")
                 .register(registry);
-    }
-
-    private static double count(PeerStore peers, Clock clock) {
-        try {
-            return peers.countOnline(clock.instant());
-        } catch (RuntimeException e) {
-            return Double.NaN;
-        }
     }
 }

@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.tracker.store.StoreGauges;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -9,8 +9,6 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /** The metrics of rollouts. Labels are phases and states only, so the number of series is fixed. */
@@ -23,29 +21,30 @@ class RolloutMetrics {
             SubscriptionStore subscriptions,
             RolloutStore rollouts,
             ReportStore reports,
+            StoreGauges store,
             Clock clock) {
         this.registry = registry;
-        gauge("fileswarm.subscribers", subscriptions::estimatedCount)
+        store.gauge("fileswarm.subscribers", subscriptions::estimatedCount)
                 .description("Peers that have at least one subscription")
                 .register(registry);
-        gauge("fileswarm.rollout.stuck.subscribers", rollouts::countStuckSubscribers)
+        store.gauge("fileswarm.rollout.stuck.subscribers", rollouts::countStuckSubscribers)
                 .description("Subscribers that went offline while switching, and keep their places")
                 .register(registry);
         for (Phase phase : Phase.values()) {
-            gauge("fileswarm.rollouts", () -> rollouts.countIn(phase))
+            store.gauge("fileswarm.rollouts", () -> rollouts.countIn(phase))
                     .description("Tags by the phase of their last rollout")
                     .tag("phase", label(phase))
                     .register(registry);
             transitions(phase);
             if (!phase.isGated()) continue;
-            gauge("fileswarm.rollout.oldest", () -> secondsSince(rollouts.oldestStartIn(phase), clock))
+            store.gauge("fileswarm.rollout.oldest", () -> secondsSince(rollouts.oldestStartIn(phase), clock))
                     .description("Time since the start of the oldest rollout in a phase that has an online subscriber")
                     .baseUnit("seconds")
                     .tag("phase", label(phase))
                     .register(registry);
         }
         for (SubscriberState state : EnumSet.complementOf(EnumSet.of(SubscriberState.OFFLINE))) {
-            gauge("fileswarm.subscriber.states", () -> reports.countIn(state))
+            store.gauge("fileswarm.subscriber.states", () -> reports.countIn(state))
                     .description("Pairs of subscriber and tag by the last reported state")
                     .tag("state", label(state))
                     .register(registry);
@@ -73,17 +72,6 @@ class RolloutMetrics {
                 .description("Changes of state that subscribers reported to this tracker")
                 .tag("state", label(state))
                 .register(registry);
-    }
-
-    /** A gauge that is NaN while the store is unreachable. */
-    private static Gauge.Builder<Supplier<Number>> gauge(String name, LongSupplier count) {
-        return Gauge.builder(name, () -> {
-            try {
-                return count.getAsLong();
-            } catch (RuntimeException e) {
-                return Double.NaN;
-            }
-        });
     }
 
     private static long secondsSince(Optional<Instant> start, Clock clock) {

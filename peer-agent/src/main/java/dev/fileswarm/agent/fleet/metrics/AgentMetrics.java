@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 public final class AgentMetrics {
     private static final String PREFIX = "fileswarm_agent_";
     /** Listed from the start, because Prometheus sees no increase in the first sample of a series. */
-    private static final List<Integer> USUAL_STATUSES = List.of(200, 500, 503);
+    private static final List<Integer> USUAL_STATUSES = List.of(200, 429, 500, 503);
 
     private final AgentService agent;
     private final AgentMonitor monitor;
@@ -110,7 +110,8 @@ public final class AgentMetrics {
     }
 
     private static List<MetricSnapshot> ofGateway(GatewayUsage usage) {
-        Map<Labels, Long> misses = new HashMap<>(Map.of(Labels.of("reason", "unavailable"), 0L));
+        Map<Labels, Long> misses = new HashMap<>(
+                Map.of(Labels.of("reason", "unavailable"), 0L, Labels.of("reason", "mirror-offline"), 0L));
         usage.hubMisses().forEach((reason, count) -> misses.put(Labels.of("reason", reason), count));
         Map<Labels, Long> requests = new HashMap<>();
         USUAL_STATUSES.forEach(status -> requests.put(Labels.of("status", status.toString()), 0L));
