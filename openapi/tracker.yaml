@@ -1821,6 +1821,15 @@ paths:
             pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
               u3164\\uFFA0]*$"
           pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - description: Also list the removed versions among the 1000 numbers from this
+          one. Feature `removed-versions`.
+        in: query
+        name: removedFrom
+        required: false
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
       responses:
         "200":
           content:
@@ -14841,6 +14850,35 @@ components:
             minimum: 1
       required:
       - name
+    RemovedVersion:
+      type: object
+      properties:
+        number:
+          type: integer
+          format: int64
+        tree:
+          type: string
+      required:
+      - number
+      - tree
+    RemovedVersions:
+      type: object
+      description: "Excludes versions that the store has only forgotten, as after\
+        \ a restore."
+      properties:
+        through:
+          type: integer
+          format: int64
+          description: The last number when the whole artifact was last removed; 0
+            if it never was.
+        versions:
+          type: array
+          description: Those that were removed singly since then.
+          items:
+            $ref: "#/components/schemas/RemovedVersion"
+      required:
+      - through
+      - versions
     ReportRequest:
       type: object
       additionalProperties: false
@@ -15136,6 +15174,8 @@ components:
         lastNumber:
           type: integer
           format: int64
+        removed:
+          $ref: "#/components/schemas/RemovedVersions"
       required:
       - lastCounter
       - lastNumber

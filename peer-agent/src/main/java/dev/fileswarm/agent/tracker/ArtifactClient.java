@@ -8,6 +8,7 @@ import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -144,6 +145,14 @@ public final class ArtifactClient {
 
     public Sequence sequence(PeerName owner, ArtifactName name) throws TrackerException {
         return tracker.get(new Query(path(owner, name) + "/sequence"), SEQUENCE);
+    }
+
+    /** Covers {@link RemovedVersions#NUMBERS} numbers. Needs {@link TrackerFeature#REMOVED_VERSIONS}. */
+    public RemovedVersions removed(PeerName owner, ArtifactName name, long from) throws TrackerException {
+        record Answer(@Nullable RemovedVersions removed) {}
+        Answer answer = tracker.get(
+                new Query(path(owner, name) + "/sequence").with("removedFrom", from), Json.type(Answer.class));
+        return Objects.requireNonNullElse(answer.removed(), new RemovedVersions(0, List.of()));
     }
 
     /**

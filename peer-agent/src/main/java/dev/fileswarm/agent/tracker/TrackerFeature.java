@@ -17,6 +17,8 @@ public enum TrackerFeature {
     DIAL_BACK("dial-back"),
     /** A member can prove a writer key. */
     WRITER_KEYS("writer-keys"),
+    /** The tracker says which versions were removed. */
+    REMOVED_VERSIONS("removed-versions"),
 
     /** Rollouts obey the attributes {@code batch}, {@code canary-group} and {@code pause}, and can be promoted. */
     ROLLOUT_BATCHES("rollout-batches"),

@@ -106,8 +106,18 @@ class ArtifactController {
                     + " After a restore from a backup, lastNumber includes the versions that subscribers report.")
     @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.NOT_ALLOWED})
     @GetMapping("/{owner}/{name}/sequence")
-    SequenceView sequence(@PathVariable PeerName owner, @PathVariable String name, Caller caller) {
-        return queries.sequence(new ArtifactId(owner, name), caller);
+    SequenceView sequence(
+            @PathVariable PeerName owner,
+            @PathVariable String name,
+            @Parameter(
+                            description = "Also list the removed versions among the " + RemovedView.NUMBERS
+                                    + " numbers from this one. Feature `removed-versions`.")
+                    @RequestParam(required = false)
+                    @Min(1)
+                    @Nullable
+                    Long removedFrom,
+            Caller caller) {
+        return queries.sequence(new ArtifactId(owner, name), removedFrom, caller);
     }
 
     @Operation(

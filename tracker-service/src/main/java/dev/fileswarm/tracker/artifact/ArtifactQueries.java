@@ -159,14 +159,27 @@ class ArtifactQueries {
     }
 
     /** Includes the numbers that only subscribers remember, because they refuse another version under one of those. */
-    SequenceView sequence(ArtifactId id, Caller reader) {
+    SequenceView sequence(ArtifactId id, @Nullable Long removedFrom, Caller reader) {
         ArtifactDocument artifact = artifacts.get(id);
-        if (!access.mayRead(reader, access.audienceOf(id))) return new SequenceView(0, 0);
+        if (!access.mayRead(reader, access.audienceOf(id)))
+            return new SequenceView(0, 0, removed(ArtifactDocument.unused(id), removedFrom));
         long limit = Math.min(artifact.lastNumber() + MAX_FORGOTTEN_VERSIONS, WriteRules.MAX_NUMBER_JUMP - 1);
         List<TagId> tags =
                 artifact.tags().stream().map(move -> new TagId(id, move.name())).toList();
         long lastNumber = reported.of(tags).filter(number -> number <= limit).reduce(artifact.lastNumber(), Math::max);
-        return new SequenceView(lastNumber, artifact.lastCounter());
+        return new SequenceView(lastNumber, artifact.lastCounter(), removed(artifact, removedFrom));
+    }
+
+    private @Nullable RemovedView removed(ArtifactDocument artifact, @Nullable Long from) {
+        if (from == null) return null;
+        List<VersionDocument> found = from > artifact.lastNumber()
+                ? List.of()
+                : versions.tombstones(artifact.artifactId(), from, RemovedView.NUMBERS);
+        return new RemovedView(
+                artifact.removedThrough(),
+                found.stream()
+                        .map(version -> new RemovedView.Item(version.number(), version.tree()))
+                        .toList());
     }
 
     VersionView view(PeerInfo owner, String name, VersionDocument version, Caller reader) {

@@ -79,6 +79,13 @@ class VersionStore implements StoreIndexes {
         mongo.updateFirst(Query.query(where("_id").is(id.versionKey(number))), removal, VersionDocument.class);
     }
 
+    /** The tombstones among {@code count} consecutive numbers. */
+    List<VersionDocument> tombstones(ArtifactId id, long from, int count) {
+        Query query = range(id, from - 1, from - 1 + count)
+                .addCriteria(where("member").is(ArtifactDocument.NOBODY));
+        return mongo.find(OneAnswer.of(count, query), VersionDocument.class);
+    }
+
     void deleteThrough(ArtifactId id, long number) {
         mongo.remove(range(id, 0, number), VersionDocument.class);
     }

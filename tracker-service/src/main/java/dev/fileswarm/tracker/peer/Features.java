@@ -14,6 +14,7 @@ final class Features {
             "agent-version",
             "members",
             "tag-moves",
+            "removed-versions",
             "rollout-batches",
             "highest-version",
             "readers",

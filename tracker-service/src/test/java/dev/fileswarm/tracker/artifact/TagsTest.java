@@ -66,6 +66,21 @@ class TagsTest {
     }
 
     @Test
+    void the_sequence_tells_removed_versions_from_numbers_that_the_store_never_had() {
+        String tree = read("/versions/1").get("tree").asString();
+        version(5).publish().is(201);
+        ann.api().delete(model + "/versions/1").is(204);
+
+        assertThat(read("/sequence?removedFrom=1").get("removed"))
+                .hasToString("{\"through\":0,\"versions\":[{\"number\":1,\"tree\":\"" + tree + "\"}]}");
+        assertThat(read("/sequence?removedFrom=2").at("/removed/versions")).hasToString("[]");
+
+        ann.api().delete(model).is(204);
+        assertThat(read("/sequence?removedFrom=" + Long.MAX_VALUE).get("removed"))
+                .hasToString("{\"through\":5,\"versions\":[]}");
+    }
+
+    @Test
     void a_malformed_strategy_is_refused() {
         Map<String, List<String>> malformed = Map.of(
                 "canary", List.of("", "0", "0%", "101%", "-1", "1.5", "01", "all", "9999999999"),

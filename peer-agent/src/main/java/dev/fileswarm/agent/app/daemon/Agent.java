@@ -61,6 +61,7 @@ import dev.fileswarm.agent.sharing.people.ChatPins;
 import dev.fileswarm.agent.sharing.people.People;
 import dev.fileswarm.agent.sharing.people.TrackerLookups;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.tracker.Presence;
@@ -183,7 +184,7 @@ public final class Agent implements AgentService, AutoCloseable {
             this.jobs = services.jobs();
             this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
             serveLeft();
-            held.startChecks(this::recheckFiles, opened);
+            held.startChecks(this::recheckFiles, writerCleanup(), opened);
             advertising.schedule(timers);
             isComplete = true;
         } finally {
@@ -407,6 +408,10 @@ public final class Agent implements AgentService, AutoCloseable {
         stopRequested.countDown();
         presence.signOut();
         opened.close();
+    }
+
+    WriterCleanup writerCleanup() {
+        return new WriterCleanup(held.trees(), tracker, settings.name());
     }
 
     void recheckTrees() {

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.sharing.offer.Shares;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import java.io.IOException;
@@ -50,9 +51,10 @@ record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shar
      * Starts the periodic checks. Each has a platform thread of its own: a network folder that does not answer blocks it, and a
      * blocked virtual thread would take a processor from all others.
      */
-    void startChecks(Runnable checkFiles, OpenParts opened) {
+    void startChecks(Runnable checkFiles, WriterCleanup cleanup, OpenParts opened) {
         repeat(opened.add(Timers.start("recheck shared files")), checkFiles);
         repeat(opened.add(Timers.start("recheck shared trees")), () -> trees.recheck(/* evenIfNotDue= */ false));
+        repeat(opened.add(Timers.start("withdraw removed versions")), cleanup);
     }
 
     private static void repeat(Timers timers, Runnable check) {

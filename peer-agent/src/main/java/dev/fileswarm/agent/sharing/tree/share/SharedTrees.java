@@ -217,9 +217,13 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     public int countPushed() {
-        return (int) served.stream()
+        return pushed().size();
+    }
+
+    List<SharedTree> pushed() {
+        return served.stream()
                 .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED)
-                .count();
+                .toList();
     }
 
     /** The name under which notices mention the index or the body of a tree. */
@@ -274,7 +278,7 @@ public final class SharedTrees implements AutoCloseable {
         serve(changed, tree.folder());
     }
 
-    private void remove(SharedTree tree) {
+    void remove(SharedTree tree) {
         synchronized (this) {
             if (!served.contains(tree)) return;
 
