@@ -53,6 +53,9 @@ public final class LikelySecrets {
 
     private static final int READ_BY_GROUP_OR_OTHERS = 0b000_100_100;
 
+    /** The safetensors library creates its files with mode 600, so that mode is not the user's choice. */
+    private static final String OWNER_ONLY_SUFFIX = ".safetensors";
+
     private enum Verdict {
         CREDENTIAL,
         KEYLESS,
@@ -101,7 +104,7 @@ public final class LikelySecrets {
         if (status.kind() != FileStatus.Kind.FILE || status.identity().sizeBytes() == 0) return false;
         Verdict verdict = judge(path, location, status.identity());
         if (verdict == Verdict.CREDENTIAL) credentials = credentials.plus(path);
-        else if (isTighter) restricted = restricted.plus(path);
+        else if (isTighter && !path.endsWith(OWNER_ONLY_SUFFIX)) restricted = restricted.plus(path);
         return verdict == Verdict.KEYLESS;
     }
 

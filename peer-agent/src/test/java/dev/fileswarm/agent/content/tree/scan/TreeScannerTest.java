@@ -214,6 +214,16 @@ class TreeScannerTest extends ScanFixture {
     }
 
     @Test
+    void the_mode_that_the_safetensors_library_sets_is_not_reported() throws Exception {
+        new TestTree().file("model.safetensors", "x").file("notes", "x").writeFolder(source);
+        Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwxr-xr-x"));
+        for (String name : List.of("model.safetensors", "notes"))
+            Files.setPosixFilePermissions(source.resolve(name), PosixFilePermissions.fromString("rw-------"));
+
+        assertThat(scan().summary().restricted().paths()).containsExactly("notes");
+    }
+
+    @Test
     void entries_that_fewer_users_may_read_than_their_folder_are_reported() throws Exception {
         new TestTree()
                 .folder("closed")
