@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -26,6 +29,10 @@ class HuggingFaceTest {
     private static final Path CLIENTS = Path.of("../build/target/hub-clients").toAbsolutePath();
     private static final String OWNER = "hf-importer";
 
+    /** The reference page gives the consequence of each. */
+    private static final List<String> DIFFERENCES = List.of(
+            "list_repo_commits", "list_repo_refs", "list_repo_tree.tree_id", "repo_info.downloads", "repo_info.likes");
+
     private Network network;
     private StandInHub hub;
     private String endpoint;
@@ -39,12 +46,14 @@ class HuggingFaceTest {
         for (String name : List.of("datasets/org/set", "part", "lab/model", "datasets/lab/set")) {
             hub.add(name, Map.of("config.json", StandInHub.bytes("{}"), "onnx/a b.bin", StandInHub.bytes("weights")));
         }
+        List.of("lab/same", "datasets/lab/same", "org/same").forEach(this::addDescribed);
         hub.add("lab/gated", Map.of()).info.put("gated", "auto");
         Fileswarm owner = hub.usedBy(network.home(OWNER));
         owner.run("register", OWNER).expect(0);
         owner.start("gateway", "--port=0", "--mirror=hf://lab/*", "--mirror=hf://datasets/lab/*")
                 .await("is online at ");
         owner.run("import", "hf://datasets/org/set").expect(0);
+        owner.run("import", "hf://org/same").expect(0);
         owner.run("import", "hf://part", "--include", "*.json").expect(0);
         Path source = network.folder("source");
         for (String weights : List.of("one", "two")) {
@@ -60,6 +69,31 @@ class HuggingFaceTest {
         endpoint = "http://127.0.0.1:"
                 + running.await("gateway is at http://\\S+:(\\d+)").group(1);
         running.await("is online at ");
+    }
+
+    private void addDescribed(String name) {
+        byte[] header = StandInHub.bytes("{\"w\":{\"dtype\":\"U8\",\"shape\":[300000],\"data_offsets\":[0,300000]}}");
+        byte[] weights = ByteBuffer.allocate(Long.BYTES + header.length + 300_000)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(header.length)
+                .put(header)
+                .array();
+        Map<String, Object> info = hub.add(
+                        name,
+                        Map.of(
+                                "model.safetensors",
+                                weights,
+                                "config.json",
+                                StandInHub.bytes("{}"),
+                                "onnx/a b.bin",
+                                header))
+                .info;
+        info.put("tags", List.of("base_model:mistralai/Mistral-7B"));
+        info.put("cardData", Map.of("license", "mit"));
+        info.put("config", Map.of("model_type", "mistral"));
+        info.put("safetensors", Map.of("parameters", Map.of("U8", 300_000), "total", 300_000));
+        info.putAll(Map.of("pipeline_tag", "text-generation", "library_name", "transformers", "author", "lab"));
+        info.putAll(Map.of("lastModified", "2025-01-02T03:04:05.000Z", "downloads", 7, "likes", 3));
     }
 
     @AfterAll
@@ -102,6 +136,32 @@ class HuggingFaceTest {
         run(release, home, "hf", "download", OWNER + "/model", "--revision", "v1", "--local-dir", target.toString());
 
         assertThat(target.resolve("weights")).hasContent("one");
+    }
+
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void a_gateway_differs_from_the_hub_only_as_documented(String release, @TempDir Path home) throws IOException {
+        List<String> repositories = List.of("model:lab/same", "dataset:lab/same", "model:org/same");
+        Stream<String> script = Stream.of("src/test/resources/hub_differences.py", hub.url());
+
+        String output = run(
+                release,
+                home,
+                "python",
+                Stream.concat(script, repositories.stream()).toArray(String[]::new));
+
+        for (String repository : repositories) {
+            assertThat(output.lines()
+                            .filter(line -> line.startsWith(repository))
+                            .map(line -> line.split(" ", 3)[1]))
+                    .as(output)
+                    .isEqualTo(DIFFERENCES);
+        }
+        assertThat(Path.of("../docs/reference/hugging-face.md"))
+                .content()
+                .contains(DIFFERENCES.stream()
+                        .map(name -> "`" + name.substring(name.indexOf('.') + 1) + "`")
+                        .toList());
     }
 
     private static boolean isInstalled(String release) {

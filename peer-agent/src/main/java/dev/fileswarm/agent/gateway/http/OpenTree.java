@@ -9,8 +9,6 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -84,9 +82,10 @@ public final class OpenTree implements AutoCloseable {
                         (offset, length, sink) -> reader.copy(body(), file.bodyOffset() + offset, length, sink));
     }
 
-    /** Writes the bytes of a file of this tree, fetching them if necessary. The stream stays open. */
-    public void write(TreeEntry.File file, OutputStream out) throws AgentException, IOException, InterruptedException {
-        reader.copy(body(), file.bodyOffset(), file.sizeBytes(), Channels.newChannel(out)::write);
+    /** Passes the bytes of a file of this tree to the sink, fetching them if necessary. */
+    public void copy(TreeEntry.File file, ContentReader.Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        reader.copy(body(), file.bodyOffset(), file.sizeBytes(), sink);
     }
 
     /** Answers with a folder of this tree as a tar archive. */

@@ -21,8 +21,12 @@ import okhttp3.HttpUrl;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads repositories from a Hugging Face hub. Thread-safe. Calls block, and retry transient failures. */
 public final class HubClient implements AutoCloseable {
@@ -33,7 +37,31 @@ public final class HubClient implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 64 << 20;
     private static final int MAX_ENTRIES = 500_000;
     private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]*)>\\s*;\\s*rel=\"?next\\b");
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    /** What gateways pass on. Counters would make a new listing every minute, and other fields may lead clients past the gateway. */
+    private static final Set<String> METADATA = Set.of(
+            "author",
+            "cardData",
+            "citation",
+            "config",
+            "createdAt",
+            "description",
+            "disabled",
+            "gguf",
+            "hashAlgorithm",
+            "lastModified",
+            "library_name",
+            "mask_token",
+            "model-index",
+            "paperswithcode_id",
+            "pipeline_tag",
+            "safetensors",
+            "tags",
+            "transformersInfo",
+            "widgetData");
 
     private final HubHttp http;
     private final Retries retries;
@@ -42,8 +70,15 @@ public final class HubClient implements AutoCloseable {
      * What a revision points to.
      *
      * @param id the repository's present name, which differs from the requested one after a rename
+     * @param info the metadata that gateways pass on
      */
-    public record Revision(String id, String commit, boolean isPrivate, boolean isGated) {}
+    public record Revision(String id, String commit, boolean isPrivate, boolean isGated, JsonNode info) {}
+
+    /** Is told of each file that is listed, and may delay or end the listing. */
+    @FunctionalInterface
+    public interface ListingListener {
+        void listed(HubFile file) throws AgentException, InterruptedException;
+    }
 
     private record Page(JsonNode body, @Nullable HttpUrl next) {}
 
@@ -89,11 +124,17 @@ public final class HubClient implements AutoCloseable {
                 info.path("id").stringValue(""),
                 commit.toLowerCase(Locale.ROOT),
                 info.path("private").booleanValue(false),
-                gated.isString() || gated.booleanValue(false));
+                gated.isString() || gated.booleanValue(false),
+                ((ObjectNode) info).retain(METADATA));
     }
 
     /** Lists the files of a commit. No path occurs twice or lies below another file. */
     public List<HubFile> list(HubRepository repository, String commit)
+            throws AgentException, StoreException, InterruptedException {
+        return list(repository, commit, _ -> {});
+    }
+
+    public List<HubFile> list(HubRepository repository, String commit, ListingListener listener)
             throws AgentException, StoreException, InterruptedException {
         List<HubFile> files = new ArrayList<>();
         int entries = 0;
@@ -108,7 +149,9 @@ public final class HubClient implements AutoCloseable {
             entries += Math.max(1, page.body().size());
             if (entries > MAX_ENTRIES) throw HubHttp.invalidAnswer("it lists more than " + MAX_ENTRIES + " entries");
             for (JsonNode entry : page.body()) {
-                if (entry.path("type").stringValue("").equals("file")) files.add(parseFile(entry, repository));
+                if (!entry.path("type").stringValue("").equals("file")) continue;
+                files.add(parseFile(entry, repository));
+                listener.listed(files.getLast());
             }
             url = page.next();
         }
@@ -172,11 +215,25 @@ public final class HubClient implements AutoCloseable {
             try (Response response = http.get(url, Headers.of(), subject)) {
                 byte[] body = response.body().byteStream().readNBytes(MAX_ANSWER_BYTES + 1);
                 if (body.length > MAX_ANSWER_BYTES) throw HubHttp.invalidAnswer("it is too large");
-                return new Page(JSON.readTree(body), nextPage(response));
+                return new Page(parse(body), nextPage(response));
             } catch (JacksonException e) {
                 throw HubHttp.invalidAnswer("it is not JSON");
             }
         });
+    }
+
+    /** Skips the names of a repository's files, which would take much memory and are not used. */
+    private static JsonNode parse(byte[] body) {
+        try (JsonParser parser = JSON.createParser(body)) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) return JSON.readTree(body);
+            ObjectNode object = JSON.createObjectNode();
+            for (String field = parser.nextName(); field != null; field = parser.nextName()) {
+                parser.nextToken();
+                if (field.equals("siblings")) parser.skipChildren();
+                else object.set(field, JSON.readTree(parser));
+            }
+            return object;
+        }
     }
 
     private static @Nullable HttpUrl nextPage(Response response) throws AgentException {

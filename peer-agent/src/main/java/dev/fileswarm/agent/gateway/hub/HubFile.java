@@ -26,12 +26,8 @@ public record HubFile(String path, long size, String oid, boolean isLfs) {
     private static final Pattern OID = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
     private static final Pattern FORBIDDEN_IN_PATH = Pattern.compile("[\\p{Cc}\\p{Cs}\\\\]");
 
-    public HubFile {
-        requireValid(path, size, oid);
-    }
-
     /** Refuses an unsafe path, an impossible size or a malformed hash, with an {@link IllegalArgumentException}. */
-    static void requireValid(String path, long size, String oid) {
+    public HubFile {
         if (!isSafe(path)) throw new IllegalArgumentException("the path " + TreePaths.quote(path) + " is not allowed");
         if (size < 0 || size > MAX_BYTES || !OID.matcher(oid).matches()) {
             throw new IllegalArgumentException(TreePaths.quote(path) + " has no valid size and hash");
@@ -56,6 +52,15 @@ public record HubFile(String path, long size, String oid, boolean isLfs) {
         MessageDigest digest = digest(oid.length() == SHA1_DIGITS ? "SHA-1" : "SHA-256");
         if (!isLfs) digest.update(("blob " + size + "\0").getBytes(StandardCharsets.US_ASCII));
         return digest;
+    }
+
+    /** The pointer that stands for this file of Git LFS in a commit. The specification of Git LFS fixes its bytes. */
+    public HubFile pointerIn(String commit) {
+        String text = "version https://git-lfs.github.com/spec/v1\noid sha256:" + oid + "\nsize " + size + "\n";
+        // A repository hashes its blobs as it hashes its commits.
+        MessageDigest blob = new HubFile(path, text.length(), commit, /* isLfs= */ false).newDigest();
+        String hash = HexFormat.of().formatHex(blob.digest(text.getBytes(StandardCharsets.US_ASCII)));
+        return new HubFile(path, text.length(), hash, /* isLfs= */ false);
     }
 
     /** Finishes a digest from {@link #newDigest}, and compares it with the hub's hash. */

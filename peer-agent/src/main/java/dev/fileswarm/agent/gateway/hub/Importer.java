@@ -20,6 +20,7 @@ import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -70,13 +71,18 @@ public final class Importer {
                 repository.artifactName().toString(), source.tag().name(), strategy));
         try (ImportFolder folder = ImportFolder.lock(importsFolder, repository)) {
             EarlierImports earlier = EarlierImports.find(trees, storeFolder, self + "/" + repository.artifactName());
-            String commit = resolve(source, scope);
-            List<HubFile> files = hub.list(repository, commit);
+            HubClient.Revision revision = resolve(source, scope);
+            String commit = revision.commit();
+            List<HubFile> files = hub.list(repository, commit).stream()
+                    // An import that was uploaded to the hub has a listing, which the new one replaces.
+                    .filter(file -> !file.path().equals(CommitListing.PATH))
+                    .toList();
             Optional<EarlierImports.Snapshot> same = earlier.ofCommit(repository, commit);
             Selection selection = Selection.of(source, files, filter, same);
 
             if (same.isPresent()
                     && same.get().version().scope().equals(scope)
+                    && Files.exists(same.get().folder().resolve(CommitListing.PATH))
                     && selection.included().stream().allMatch(same.get()::has)) {
                 ArtifactVersion version = same.get().version();
                 TagChange change = move(source.tag().name(), version, strategy);
@@ -89,6 +95,7 @@ public final class Importer {
             long receivedBytes = new CommitDownload(hub, provenance, selection.included(), listener)
                     .into(folder, earlier.likeliestFor(repository, commit));
             if (provenance.isPartial()) OmittedFiles.write(folder.path(), selection.omitted());
+            CommitListing.write(folder.path(), files, revision.info());
             requirePushable(folder.path(), selection.included());
             PushReport pushed = push(source, provenance, folder.path(), strategy);
             if (pushed.warning() != null) listener.warn(pushed.warning());
@@ -98,7 +105,8 @@ public final class Importer {
         }
     }
 
-    private String resolve(HubSource source, Scope scope) throws AgentException, IOException, InterruptedException {
+    private HubClient.Revision resolve(HubSource source, Scope scope)
+            throws AgentException, IOException, InterruptedException {
         HubClient.Revision revision = hub.resolve(source);
         HubRepository repository = source.repository();
         if (HubSource.isCommit(source.revision()) && !source.revision().equals(revision.commit())) {
@@ -113,7 +121,7 @@ public final class Importer {
             listener.note(Advice.of("the hub now calls this repository " + revision.id()
                     + "; gateways will serve this import only as " + repository.id()));
         }
-        return revision.commit();
+        return revision;
     }
 
     /** A push silently skips names such as {@code .git}, and some file systems merge names that differ only by case. */

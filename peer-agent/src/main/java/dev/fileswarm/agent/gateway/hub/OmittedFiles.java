@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -18,11 +17,7 @@ public final class OmittedFiles {
     private static final JsonMapper JSON = new JsonMapper();
 
     /** The stored form of a file. */
-    public record Entry(String path, long size, String oid) {
-        public Entry {
-            HubFile.requireValid(path, size, oid);
-        }
-    }
+    private record Entry(String path, long size, String oid) {}
 
     private OmittedFiles() {}
 
@@ -31,13 +26,5 @@ public final class OmittedFiles {
                 .map(file -> new Entry(file.path(), file.size(), file.oid()))
                 .toList();
         Files.write(root.resolve(PATH), JSON.writeValueAsBytes(entries));
-    }
-
-    public static List<Entry> parse(byte[] json) throws IOException {
-        try {
-            return List.of(JSON.readValue(json, Entry[].class));
-        } catch (JacksonException e) {
-            throw new IOException(PATH + " is damaged", e);
-        }
     }
 }

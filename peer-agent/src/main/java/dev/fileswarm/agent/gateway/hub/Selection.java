@@ -19,9 +19,9 @@ record Selection(List<HubFile> included, List<HubFile> omitted) {
         List<HubFile> omitted = new ArrayList<>();
         boolean hasMatch = false;
         for (HubFile file : files) {
-            boolean isReserved =
-                    file.path().equals(OmittedFiles.PATH) || TreePaths.isBelow(file.path(), OmittedFiles.PATH);
-            if (isReserved) throw HubHttp.invalidAnswer("it lists " + OmittedFiles.PATH + ", a reserved name");
+            String top = file.path().split("/", 2)[0];
+            if (top.equals(OmittedFiles.PATH) || top.equals(CommitListing.PATH))
+                throw HubHttp.invalidAnswer("it lists " + top + ", a reserved name");
             boolean matches = filter.selects(file.path(), /* isFolder= */ false);
             hasMatch |= matches;
             if (matches || (earlier.isPresent() && earlier.get().has(file))) included.add(file);

@@ -1,32 +1,28 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubSource;
+import dev.fileswarm.agent.gateway.hub.ListingCache;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** Resolves revisions for a gateway, and keeps the listings of recent commits in memory. Thread-safe. */
+/** Resolves revisions for a gateway. Thread-safe. */
 final class Commits {
-    private static final int MAX_COMMITS = 64;
 
     private final TrustedMirrors mirrors;
     private final Records records;
     private final ContentReader reader;
+    private final ListingCache listings;
 
-    @GuardedBy("this")
-    private final LinkedHashMap<MirrorRecord, MirroredCommit> recent = new LinkedHashMap<>();
-
-    Commits(TrustedMirrors mirrors, Records records, ContentReader reader) {
+    Commits(TrustedMirrors mirrors, Records records, ContentReader reader, ListingCache listings) {
+        this.listings = listings;
         this.mirrors = mirrors;
         this.records = records;
         this.reader = reader;
@@ -44,16 +40,6 @@ final class Commits {
             if (records.stored(mirror, subject).isPresent()) return true;
         }
         return false;
-    }
-
-    private synchronized @Nullable MirroredCommit recall(MirrorRecord listing) {
-        return recent.get(listing);
-    }
-
-    private synchronized MirroredCommit remember(MirroredCommit commit) {
-        recent.putLast(commit.record(), commit);
-        if (recent.size() > MAX_COMMITS) recent.pollFirstEntry();
-        return commit;
     }
 
     private final class Resolution implements TrustedMirrors.Question<MirroredCommit> {
@@ -79,9 +65,9 @@ final class Commits {
                 sha = given.getFirst().value();
             }
             MirrorRecord listing = records.accept(mirror.name(), listingOf(sha), given.getLast());
-            return recall(listing) != null || reader.holds(Subjects.contentOf(listing))
-                    ? read(listing)
-                    : fetch(mirror, listing);
+            MirroredCommit commit = commitOf(listing);
+            if (!commit.isHeld()) commit.load(json -> fetch(mirror, commit, json));
+            return commit;
         }
 
         @Override
@@ -91,8 +77,11 @@ final class Commits {
                     ? Optional.of(source.revision())
                     : records.newest(mirror.name(), Subjects.revision(source)).map(MirrorRecord::value);
             if (sha.isEmpty()) return Optional.empty();
-            Optional<MirrorRecord> listing = records.newest(mirror.name(), listingOf(sha.get()));
-            return listing.isEmpty() ? Optional.empty() : Optional.of(read(listing.get()));
+            // A later listing differs only in its metadata, and may have no holder online.
+            Optional<MirrorRecord> listing = records.stored(mirror.name(), listingOf(sha.get()));
+            if (listing.isEmpty() || !commitOf(listing.get()).isHeld())
+                listing = records.newest(mirror.name(), listingOf(sha.get()));
+            return listing.isEmpty() ? Optional.empty() : Optional.of(commitOf(listing.get()));
         }
 
         private MirrorRecord.Subject listingOf(String sha) throws MirrorException {
@@ -100,17 +89,14 @@ final class Commits {
             return Subjects.listing(source.repository(), sha);
         }
 
-        private MirroredCommit read(MirrorRecord listing) throws AgentException, IOException, InterruptedException {
-            MirroredCommit known = recall(listing);
-            return remember(known != null ? known : MirroredCommit.read(source.repository(), listing, reader));
+        private MirroredCommit commitOf(MirrorRecord listing) throws MirrorException {
+            return new MirroredCommit(source.repository(), listing, listings, reader);
         }
 
         /** Asks the mirror, because the tracker may not know a holder of a new listing yet. */
-        private MirroredCommit fetch(MirrorLink mirror, MirrorRecord listing)
+        private void fetch(MirrorLink mirror, MirroredCommit commit, ByteBuffer rest)
                 throws MirrorException, InterruptedException {
-            String commitSource = new HubSource(source.repository(), listing.name()).toString();
-            byte[] bytes = MirroredCommit.newListing(Subjects.contentOf(listing));
-            ByteBuffer rest = ByteBuffer.wrap(bytes);
+            String commitSource = commit.source().toString();
             while (rest.hasRemaining()) {
                 Query query =
                         new Query(Protocol.Operation.LIST, commitSource, "", rest.position(), Protocol.MAX_READ_BYTES);
@@ -118,9 +104,6 @@ final class Commits {
                 if (!part.hasRemaining() || part.remaining() > rest.remaining()) throw Protocol.malformed("listing");
                 rest.put(part);
             }
-            MirroredCommit commit = new MirroredCommit(source.repository(), listing, bytes);
-            commit.seed(reader);
-            return remember(commit);
         }
     }
 }

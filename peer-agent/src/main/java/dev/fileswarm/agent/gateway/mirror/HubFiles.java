@@ -122,7 +122,7 @@ final class HubFiles {
         @Override
         public void stored(ContentId content) throws AgentException, IOException {
             records.put(file.subject(), content.toString(), file.file().path(), discardedAt(file));
-            file.commit().seed(reader);
+            file.commit().seed();
         }
     }
 }

@@ -81,6 +81,13 @@ final class Lookups<K, V> implements AutoCloseable {
         throw new MirrorException(MirrorException.Reason.PENDING, entry.note);
     }
 
+    /** Drops an answer that has become useless. */
+    synchronized void forget(K key) throws MirrorException {
+        Entry<V> entry = entryOf(key);
+        entry.value = null;
+        entry.expiry = Instant.MIN;
+    }
+
     @GuardedBy("this")
     private Entry<V> entryOf(K key) throws MirrorException {
         if (entries.size() == MAX_KEYS && !entries.containsKey(key)) {

@@ -40,7 +40,7 @@ public final class MirrorException extends AgentException {
         }
 
         /** Whether this is the hub's own answer, which neither another mirror nor an old record may overrule. */
-        boolean isFinal() {
+        public boolean isFinal() {
             return this == NO_REPOSITORY || this == NO_REVISION || this == GATED;
         }
     }

@@ -76,7 +76,7 @@ public final class MirroredFile {
                     offset,
                     offset + lengthBytes,
                     sink);
-        file.commit().seed(reader);
+        file.commit().seed();
     }
 
     /** An unfinished download is completed even if the content is at hand, because that verifies the bytes which clients have. */
@@ -192,8 +192,8 @@ public final class MirroredFile {
         }
 
         @Override
-        public void stored(ContentId content) throws MirrorException {
-            file.commit().seed(reader);
+        public void stored(ContentId content) {
+            file.commit().seed();
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.HubSource;
+import dev.fileswarm.agent.gateway.hub.ListingCache;
 import dev.fileswarm.agent.gateway.hub.RepositoryPattern;
 import dev.fileswarm.agent.peer.transfer.MirrorCalls;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
@@ -32,6 +33,8 @@ public final class Mirrors implements AutoCloseable {
     private final @Nullable Mirror own;
     private final TrustedMirrors trusted;
     private final Commits commits;
+    private final ListingCache listings =
+            new ListingCache(Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 4));
 
     /**
      * Starts this agent's mirror if the options have patterns. Otherwise nothing here can contact a hub.
@@ -48,7 +51,7 @@ public final class Mirrors implements AutoCloseable {
         this.downloads = new Downloads(agent.reader().incoming());
         this.own = options.patterns().isEmpty() ? null : newMirror(options);
         this.trusted = new TrustedMirrors(trusted, agent, own, records);
-        this.commits = new Commits(this.trusted, records, agent.reader());
+        this.commits = new Commits(this.trusted, records, agent.reader(), listings);
         ownRecords.start(options.patterns());
         if (own != null) agent.pool().mirrorCalls().answerWith(own);
     }
@@ -58,8 +61,7 @@ public final class Mirrors implements AutoCloseable {
         return new Mirror(
                 options.patterns().stream().map(RepositoryPattern::parse).toList(),
                 hub,
-                ownRecords,
-                agent.reader(),
+                new HubCommits(hub, ownRecords, agent.reader(), listings),
                 new HubFiles(hub, ownRecords, agent.reader(), downloads, agent.tracker()));
     }
 
@@ -71,6 +73,11 @@ public final class Mirrors implements AutoCloseable {
     /** Whether a mirror has answered for the revision before, in any run of this gateway. */
     public boolean hasResolved(HubSource source) throws IOException {
         return commits.hasResolved(source);
+    }
+
+    /** Imports share the budget of the mirrored listings. */
+    public ListingCache listings() {
+        return listings;
     }
 
     public MirroredFile open(MirroredCommit commit, HubFile file) throws IOException {

@@ -35,7 +35,7 @@ public final class StandInHub implements AutoCloseable {
     final List<RecordedRequest> cdnRequests = new CopyOnWriteArrayList<>();
 
     /** Added to the description of every repository. */
-    final Map<String, Object> info = new ConcurrentHashMap<>();
+    public final Map<String, Object> info = new ConcurrentHashMap<>();
 
     private final Map<String, String> commitsByRevision = new ConcurrentHashMap<>();
     private final Map<String, Map<String, String>> filesByCommit = new ConcurrentHashMap<>();

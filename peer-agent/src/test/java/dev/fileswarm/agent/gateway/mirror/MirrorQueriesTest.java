@@ -23,7 +23,7 @@ class MirrorQueriesTest {
             """)
     void a_bad_query_is_refused_before_any_lookup(
             String operation, String source, long offset, int length, String reason) {
-        Mirror withoutHub = new Mirror(List.of(RepositoryPattern.parse("hf://org/*")), null, null, null, null);
+        Mirror withoutHub = new Mirror(List.of(RepositoryPattern.parse("hf://org/*")), null, null, null);
         String query = Protocol.write(
                 Map.of("operation", operation, "source", source, "path", "a", "offset", offset, "length", length));
 

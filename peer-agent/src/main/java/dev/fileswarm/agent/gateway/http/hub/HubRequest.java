@@ -4,6 +4,7 @@ import dev.fileswarm.agent.gateway.hub.HubRepository;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the path of a request asks of the hub.
@@ -13,6 +14,8 @@ import java.util.Optional;
  */
 record HubRequest(Operation operation, HubRepository.Type type, String id, String revision, String path) {
     enum Operation {
+        /** The info of the repository, where the request names no revision. */
+        OVERVIEW,
         INFO,
         REFS,
         TREE,
@@ -25,10 +28,9 @@ record HubRequest(Operation operation, HubRepository.Type type, String id, Strin
         for (HubRepository.Type type : HubRepository.Type.values()) {
             if (segments.size() > 2 && segments.subList(0, 2).equals(List.of("api", type.plural()))) {
                 List<String> rest = skip(segments, 2);
-                boolean isRefsOfBareName = rest.size() == 2 && rest.getLast().equals("refs");
-                return isRefsOfBareName
-                        ? api(type, rest, 1)
-                        : api(type, rest, 2).or(() -> api(type, rest, 1));
+                boolean isOfBareName =
+                        rest.size() == 2 && Set.of("refs", "auth-check").contains(rest.getLast());
+                return isOfBareName ? api(type, rest, 1) : api(type, rest, 2).or(() -> api(type, rest, 1));
             }
         }
         boolean isDataset = !segments.isEmpty() && segments.getFirst().equals(HubRepository.Type.DATASET.plural());
@@ -41,8 +43,9 @@ record HubRequest(Operation operation, HubRepository.Type type, String id, Strin
         if (segments.size() < idLength) return Optional.empty();
         String id = join(segments.subList(0, idLength));
         List<String> rest = skip(segments, idLength);
-        if (rest.isEmpty() || rest.equals(List.of("refs"))) {
-            Operation operation = rest.isEmpty() ? Operation.INFO : Operation.REFS;
+        boolean isOverview = rest.isEmpty() || rest.equals(List.of("auth-check"));
+        if (isOverview || rest.equals(List.of("refs"))) {
+            Operation operation = isOverview ? Operation.OVERVIEW : Operation.REFS;
             return Optional.of(new HubRequest(operation, type, id, HubSource.DEFAULT_BRANCH, ""));
         }
         if (rest.size() < 2) return Optional.empty();

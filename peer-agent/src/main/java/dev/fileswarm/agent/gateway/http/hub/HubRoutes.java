@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.gateway.http.ArtifactReader;
@@ -8,16 +9,17 @@ import dev.fileswarm.agent.gateway.http.ModificationTimes;
 import dev.fileswarm.agent.gateway.http.Refusal;
 import dev.fileswarm.agent.gateway.http.Route;
 import dev.fileswarm.agent.gateway.hub.HubSource;
+import dev.fileswarm.agent.gateway.mirror.MirrorException;
 import dev.fileswarm.agent.gateway.mirror.Mirrors;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,7 +38,23 @@ public final class HubRoutes implements Route {
     private final ModificationTimes times;
     private final Misses misses = new Misses();
 
-    private record Sibling(String rfilename, long size, String blobId) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record Sibling(
+            String rfilename,
+            long size,
+            String blobId,
+            @Nullable SiblingLfs lfs) {
+        static Sibling of(Listing.Entry file) {
+            Listing.Lfs lfs = file.lfs();
+            return new Sibling(
+                    file.path(),
+                    file.size(),
+                    file.oid(),
+                    lfs == null ? null : new SiblingLfs(lfs.oid(), lfs.size(), lfs.pointerSize()));
+        }
+    }
+
+    private record SiblingLfs(String sha256, long size, long pointerSize) {}
 
     private record Ref(String name, String ref, String targetCommit) {}
 
@@ -56,7 +74,8 @@ public final class HubRoutes implements Route {
         if (request == null) return false;
         try {
             switch (request.operation()) {
-                case INFO -> sendInfo(exchange, request);
+                case OVERVIEW -> send(exchange, 200, overview(request));
+                case INFO -> send(exchange, 200, info(request));
                 case REFS -> sendRefs(exchange, request);
                 case TREE -> sendTree(exchange, request);
                 case PATHS -> sendPaths(exchange, request);
@@ -80,26 +99,45 @@ public final class HubRoutes implements Route {
                 .isPresent();
     }
 
-    private void sendInfo(Exchange exchange, HubRequest request)
-            throws AgentException, IOException, InterruptedException {
-        Map<String, Object> info = new LinkedHashMap<>();
+    /** transformers asks for the tags without a revision even when it loads a commit, which may be all that was imported. */
+    private Map<String, Object> overview(HubRequest request) throws AgentException, IOException, InterruptedException {
+        try {
+            return info(request);
+        } catch (NotFoundException | MirrorException miss) {
+            if (miss instanceof MirrorException failure && !failure.reason().isFinal()) throw miss;
+            try (Snapshot snapshot = snapshots.openNewestImport(request)) {
+                return metadata(request, snapshot.listing());
+            } catch (NotFoundException _) {
+                throw miss;
+            }
+        }
+    }
+
+    private Map<String, Object> info(HubRequest request) throws AgentException, IOException, InterruptedException {
+        try (Snapshot snapshot = snapshots.open(request)) {
+            Listing listing = snapshot.listing();
+            Map<String, Object> info = metadata(request, listing);
+            info.put("sha", snapshot.sha());
+            info.putIfAbsent("lastModified", snapshot.time().toString());
+            List<Listing.Entry> entries = listing.page("", /* isRecursive= */ true, "", MAX_SIBLINGS + 1);
+            if (entries.size() <= MAX_SIBLINGS) info.put("siblings", siblings(entries));
+            return info;
+        }
+    }
+
+    private static Map<String, Object> metadata(HubRequest request, Listing listing) {
+        Map<String, Object> info = listing.metadata();
         info.put("id", request.id());
         info.put("private", false);
         info.put("gated", false);
-        info.put("tags", List.of());
-        try (Snapshot snapshot = snapshots.open(request)) {
-            info.put("sha", snapshot.sha());
-            info.put("lastModified", snapshot.time().toString());
-            List<Listing.Entry> entries = snapshot.listing().page("", /* isRecursive= */ true, "", MAX_SIBLINGS + 1);
-            if (entries.size() <= MAX_SIBLINGS) info.put("siblings", siblings(entries));
-        }
-        send(exchange, 200, info);
+        info.putIfAbsent("tags", List.of());
+        return info;
     }
 
     private static List<Sibling> siblings(List<Listing.Entry> entries) {
         return entries.stream()
                 .filter(Listing.Entry::describesFile)
-                .map(file -> new Sibling(file.path(), file.size(), file.oid()))
+                .map(Sibling::of)
                 .toList();
     }
 

@@ -24,6 +24,14 @@ record ImportedRepository(ArtifactView artifact, HubRepository repository) imple
         return partial.isPresent() ? partial : findCommit(sha);
     }
 
+    Optional<Revision> newest() throws AgentException, IOException {
+        List<ArtifactVersion> listed = artifact.versions(1);
+        return listed.isEmpty()
+                ? Optional.empty()
+                : artifact.version(new Reference.Version(listed.getFirst().number()))
+                        .flatMap(this::imported);
+    }
+
     /** Tries {@code latest} first, which takes one request. */
     private Optional<Revision> findCommit(String commit) throws AgentException, IOException {
         Optional<Revision> latest = artifact.version(Reference.Tag.LATEST).flatMap(version -> pinned(version, commit));

@@ -1,16 +1,22 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.gateway.http.OpenTree;
+import dev.fileswarm.agent.gateway.hub.CommitListing;
+import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.OmittedFiles;
+import dev.fileswarm.agent.gateway.hub.Provenance;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The files and folders of a revision as the hub would list them, read from the index a page at a time. */
 final class Listing {
@@ -19,18 +25,30 @@ final class Listing {
 
     private final Function<String, Optional<String>> ceilingInTree;
     private final Function<String, Optional<Entry>> describeInTree;
-    private final NavigableMap<String, Entry> omitted;
+    private final CommitListing hub;
+    private final String commit;
+
+    /** Whether the hub's files are listed even if the tree lacks them. */
+    private final boolean isWholeCommit;
+
+    record Lfs(String oid, long size, long pointerSize) {}
 
     /** One element of the hub's JSON. */
-    record Entry(String type, String oid, long size, String path) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Entry(
+            String type,
+            String oid,
+            long size,
+            String path,
+            @Nullable Lfs lfs) {
         private static final String FILE = "file";
 
         static Entry file(String path, long size, String oid) {
-            return new Entry(FILE, oid, size, path);
+            return new Entry(FILE, oid, size, path, null);
         }
 
         static Entry folder(String path) {
-            return new Entry("directory", FOLDER_OID, 0, path);
+            return new Entry("directory", FOLDER_OID, 0, path, null);
         }
 
         boolean describesFile() {
@@ -38,30 +56,30 @@ final class Listing {
         }
     }
 
-    /** Lists a tree together with entries that it lacks, which come from {@link #entriesOf}. */
-    Listing(OpenTree tree, Revision revision, NavigableMap<String, Entry> omitted) {
+    /** Lists a tree, with the hub's hashes where they are known. */
+    Listing(OpenTree tree, Revision revision, CommitListing hub) {
+        Provenance provenance = revision.provenance();
         this.ceilingInTree = key -> tree.index().ceiling(key).map(TreeEntry::path);
         this.describeInTree = path -> describe(tree, revision, path);
-        this.omitted = omitted;
+        this.hub = hub;
+        this.commit = (provenance == null ? revision.sha() : provenance.commit()).toLowerCase(Locale.ROOT);
+        this.isWholeCommit = revision.lacksFiles();
     }
 
-    /** Lists entries without a tree. */
-    Listing(NavigableMap<String, Entry> entries) {
+    /** Lists a commit without a tree. */
+    Listing(CommitListing hub, String commit) {
         this.ceilingInTree = _ -> Optional.empty();
         this.describeInTree = _ -> Optional.empty();
-        this.omitted = entries;
+        this.hub = hub;
+        this.commit = commit;
+        this.isWholeCommit = true;
     }
 
-    /** The files and the folders above them, in index order. */
-    static NavigableMap<String, Entry> entriesOf(List<OmittedFiles.Entry> files) {
-        NavigableMap<String, Entry> entries = new TreeMap<>(TreePaths::compare);
-        for (OmittedFiles.Entry file : files) {
-            entries.put(file.path(), Entry.file(file.path(), file.size(), file.oid()));
-            for (String above = TreePaths.parent(file.path()); !above.isEmpty(); above = TreePaths.parent(above)) {
-                entries.computeIfAbsent(above, Entry::folder);
-            }
-        }
-        return entries;
+    /** The fields that the hub has for the repository, as far as they are known. */
+    Map<String, Object> metadata() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        hub.info().ifPresent(info -> info.forEachEntry(fields::put));
+        return fields;
     }
 
     /** The file at a path, or the one that a link there leads to. */
@@ -93,18 +111,28 @@ final class Listing {
     }
 
     private Optional<String> ceiling(String key) {
-        Optional<String> present = ceilingInTree.apply(key);
-        Map.Entry<String, Entry> absent = omitted.ceilingEntry(key);
-        if (absent == null) return present;
-        return present.filter(path -> TreePaths.compare(path, absent.getKey()) < 0)
-                .or(() -> Optional.of(absent.getKey()));
+        return Stream.concat(
+                        ceilingInTree.apply(key).stream(), isWholeCommit ? hub.ceiling(key).stream() : Stream.empty())
+                .min(TreePaths::compare);
     }
 
     Optional<Entry> describe(String path) {
-        return Optional.ofNullable(omitted.get(path)).or(() -> describeInTree.apply(path));
+        Optional<Entry> inTree = describeInTree.apply(path);
+        if (inTree.isEmpty() && !isWholeCommit) return inTree;
+        if (hub.hasFolder(path)) return Optional.of(Entry.folder(path));
+        return hub.file(path).map(this::describe).or(() -> inTree);
+    }
+
+    private Entry describe(HubFile file) {
+        if (!file.isLfs()) return Entry.file(file.path(), file.size(), file.oid());
+        HubFile pointer = file.pointerIn(commit);
+        return new Entry(
+                Entry.FILE, pointer.oid(), file.size(), file.path(), new Lfs(file.oid(), file.size(), pointer.size()));
     }
 
     private static Optional<Entry> describe(OpenTree tree, Revision revision, String path) {
+        // The file is still served, because a client may have cached the listing of a gateway before 0.4.0.
+        if (revision.provenance() != null && path.equals(CommitListing.PATH)) return Optional.empty();
         if (tree.index().find(path).orElse(null) instanceof TreeEntry.Folder) return Optional.of(Entry.folder(path));
         return file(tree, revision, path)
                 .map(file ->

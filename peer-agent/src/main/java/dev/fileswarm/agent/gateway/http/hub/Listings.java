@@ -2,54 +2,50 @@ package dev.fileswarm.agent.gateway.http.hub;
 
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.gateway.http.OpenTree;
+import dev.fileswarm.agent.gateway.hub.CommitListing;
+import dev.fileswarm.agent.gateway.hub.ListingCache;
 import dev.fileswarm.agent.gateway.hub.OmittedFiles;
-import dev.fileswarm.agent.gateway.mirror.MirroredCommit;
 import dev.fileswarm.agent.service.AgentException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.List;
-import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** Opens listings. The listing of a commit includes the files that its import left out. Thread-safe. */
+/** Opens the listings of versions, with what their imports have stored about the hub's commit. Thread-safe. */
 final class Listings {
     private static final int MAX_OMITTED_BYTES = 128 << 20;
 
-    /** Kept because each page of a listing needs it. */
-    private volatile @Nullable Cached last;
+    private final ListingCache cache;
 
-    private record Cached(String key, NavigableMap<String, Listing.Entry> entries) {}
+    Listings(ListingCache cache) {
+        this.cache = cache;
+    }
 
     Listing of(OpenTree tree, Revision revision) throws AgentException, IOException, InterruptedException {
-        if (!revision.lacksFiles()) return new Listing(tree, revision, Listing.entriesOf(List.of()));
-        Cached omitted = last;
-        if (omitted == null || !omitted.key().equals(revision.version().tree())) {
-            omitted = new Cached(revision.version().tree(), Listing.entriesOf(OmittedFiles.parse(readOmitted(tree))));
-            last = omitted;
-        }
-        return new Listing(tree, revision, omitted.entries());
+        Optional<CommitListing> hub = ofHub(tree, revision);
+        if (hub.isPresent() || !revision.lacksFiles())
+            return new Listing(tree, revision, hub.orElse(CommitListing.EMPTY));
+        return new Listing(
+                tree,
+                revision,
+                read(tree, OmittedFiles.PATH, MAX_OMITTED_BYTES)
+                        .orElseThrow(() -> new IOException(
+                                OmittedFiles.PATH + " is missing from a partial import, or too large")));
     }
 
-    Listing of(MirroredCommit commit) {
-        String key = commit.source().toString();
-        Cached cached = last;
-        if (cached == null || !cached.key().equals(key)) {
-            List<OmittedFiles.Entry> files = commit.files().stream()
-                    .map(file -> new OmittedFiles.Entry(file.path(), file.size(), file.oid()))
-                    .toList();
-            cached = new Cached(key, Listing.entriesOf(files));
-            last = cached;
-        }
-        return new Listing(cached.entries());
+    /** Empty for a pushed artifact, an import from before 0.4.0, or a listing that is too large. */
+    Optional<CommitListing> ofHub(OpenTree tree, Revision revision)
+            throws AgentException, IOException, InterruptedException {
+        return revision.provenance() == null
+                ? Optional.empty()
+                : read(tree, CommitListing.PATH, CommitListing.MAX_BYTES);
     }
 
-    private static byte[] readOmitted(OpenTree tree) throws AgentException, IOException, InterruptedException {
-        if (!(tree.index().find(OmittedFiles.PATH).orElse(null) instanceof TreeEntry.File file)
-                || file.sizeBytes() > MAX_OMITTED_BYTES) {
-            throw new IOException(OmittedFiles.PATH + " is missing from a partial import, or too large");
-        }
-        ByteArrayOutputStream json = new ByteArrayOutputStream();
-        tree.write(file, json);
-        return json.toByteArray();
+    private Optional<CommitListing> read(OpenTree tree, String path, int maxBytes)
+            throws AgentException, IOException, InterruptedException {
+        if (!(tree.index().find(path).orElse(null) instanceof TreeEntry.File file) || file.sizeBytes() > maxBytes)
+            return Optional.empty();
+        // The hash that an index states for a file is its publisher's word, so it must not name the bytes for other
+        // trees.
+        return Optional.of(
+                cache.get(tree.version().tree() + "/" + path, file.sizeBytes(), json -> tree.copy(file, json::put)));
     }
 }

@@ -45,6 +45,14 @@ final class Repositories {
         return answer(request, repository -> repository.find(request.revision()));
     }
 
+    Revision newestImport(HubRequest request) throws AgentException, IOException {
+        return answer(
+                        request,
+                        repository ->
+                                repository instanceof ImportedRepository imports ? imports.newest() : Optional.empty())
+                .value();
+    }
+
     /** The commit hash of each revision that has a name. */
     Map<String, String> refs(HubRequest request) throws AgentException, IOException {
         return answer(request, repository -> {

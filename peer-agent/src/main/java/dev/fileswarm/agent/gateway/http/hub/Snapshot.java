@@ -63,7 +63,11 @@ sealed interface Snapshot extends AutoCloseable {
             Optional<TreeEntry.File> file = Listing.file(tree, revision, request.path());
             // With this header on a miss, a client records for ever that the commit has no such file.
             if (file.isPresent() || !revision.lacksFiles()) exchange.setHeader(COMMIT_HEADER, sha());
-            tree.send(exchange, file.orElseThrow(() -> missingEntry(request)), modified);
+            TreeEntry.File found = file.orElseThrow(() -> missingEntry(request));
+            listings.ofHub(tree, revision)
+                    .flatMap(hub -> hub.file(request.path()))
+                    .ifPresent(listed -> exchange.setHeader("ETag", '"' + listed.oid() + '"'));
+            tree.send(exchange, found, modified);
         }
 
         @Override
@@ -78,7 +82,7 @@ sealed interface Snapshot extends AutoCloseable {
     }
 
     /** A commit that a mirror has listed. */
-    record OfMirror(MirroredCommit commit, Mirrors mirrors, Listings listings) implements Snapshot {
+    record OfMirror(MirroredCommit commit, Mirrors mirrors) implements Snapshot {
         @Override
         public String sha() {
             return commit.sha();
@@ -95,15 +99,15 @@ sealed interface Snapshot extends AutoCloseable {
         }
 
         @Override
-        public Listing listing() {
-            return listings.of(commit);
+        public Listing listing() throws AgentException, IOException, InterruptedException {
+            return new Listing(commit.listing(), sha());
         }
 
         @Override
         public void sendFile(Exchange exchange, HubRequest request, Instant modified)
                 throws AgentException, IOException, InterruptedException {
             exchange.setHeader(COMMIT_HEADER, sha());
-            HubFile listed = commit.file(request.path()).orElseThrow(() -> missingEntry(request));
+            HubFile listed = commit.listing().file(request.path()).orElseThrow(() -> missingEntry(request));
             MirroredFile file = mirrors.open(commit, listed);
             if (!exchange.isHead()) file.locate();
             new ServedFile(TreePaths.name(listed.path()), listed.oid(), listed.size(), modified, file.isResumable())

@@ -18,7 +18,7 @@ final class Snapshots {
     private final ArtifactReader reader;
     private final Repositories repositories;
     private final Mirrors mirrors;
-    private final Listings listings = new Listings();
+    private final Listings listings;
     private final RecentAnswers<HubRequest, Found> recent = new RecentAnswers<>(this::find, Found::isFallback);
 
     @FunctionalInterface
@@ -32,10 +32,17 @@ final class Snapshots {
         this.reader = reader;
         this.repositories = new Repositories(reader.artifacts(), trusted);
         this.mirrors = mirrors;
+        this.listings = new Listings(mirrors.listings());
     }
 
     Snapshot open(HubRequest request) throws AgentException, IOException, InterruptedException {
         return recent.get(request.withoutPath()).opener().open();
+    }
+
+    /** Opens the newest import of a repository, whichever revision it is. */
+    Snapshot openNewestImport(HubRequest request) throws AgentException, IOException, InterruptedException {
+        Revision revision = repositories.newestImport(request);
+        return new Snapshot.OfVersion(revision, reader.open(revision.version()), listings);
     }
 
     /** The commit hash of each revision that has a name. Of a mirrored repository, only the default branch is known. */
@@ -56,7 +63,7 @@ final class Snapshots {
                     answer.isFallback());
         } catch (AgentException miss) {
             MirroredCommit commit = mirrored(request, miss);
-            return new Found(() -> new Snapshot.OfMirror(commit, mirrors, listings), Repositories.isOutage(miss));
+            return new Found(() -> new Snapshot.OfMirror(commit, mirrors), Repositories.isOutage(miss));
         }
     }
 

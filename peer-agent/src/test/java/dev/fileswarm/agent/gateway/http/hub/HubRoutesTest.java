@@ -291,6 +291,18 @@ class HubRoutesTest {
     }
 
     @Test
+    void an_import_of_a_commit_alone_supplies_the_tags_but_does_not_pass_for_main() {
+        hub.info.putAll(Map.of("tags", List.of("mistral"), "xetEnabled", true));
+        String commit = hub.commit("org/pinned", "main", FILES);
+        succeed(anna, "import", "hf://org/pinned@" + commit);
+
+        assertThat(json(trusting + "/api/models/org/pinned").toString())
+                .contains("mistral")
+                .doesNotContain(commit, "xet");
+        miss("RevisionNotFound", trusting + "/api/models/org/pinned/revision/main");
+    }
+
+    @Test
     void a_partial_import_never_passes_for_the_whole_commit() {
         String commit = hub.commit("org/part", "main", FILES);
         succeed(anna, "import", "hf://org/part", "--include", "*.json");
