@@ -231,7 +231,7 @@ public final class Exchange {
                         HttpHeader.TRANSFER_ENCODING)
                 .forEach(response.getHeaders()::remove);
         if (status != 416) response.getHeaders().remove(HttpHeader.CONTENT_RANGE);
-        if (status == 429 || status == 503) setHeader("Retry-After", "5");
+        if ((status == 429 || status == 503) && responseHeader("Retry-After").isEmpty()) setHeader("Retry-After", "5");
         String text = failure.getMessage()
                 + (failure.advice().isEmpty()
                         ? ""

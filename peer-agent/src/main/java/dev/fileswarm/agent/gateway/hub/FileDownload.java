@@ -11,7 +11,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.Response;
 
@@ -62,9 +61,7 @@ final class FileDownload {
     private void receiveNextRange() throws AgentException, IOException {
         long offset = copy.sizeBytes();
         long lengthBytes = Math.min(MAX_RANGE_BYTES, file.size() - offset);
-        Headers.Builder headers = new Headers.Builder().add("Accept-Encoding", "identity");
-        if (lengthBytes < file.size()) headers.add("Range", "bytes=" + offset + "-" + (offset + lengthBytes - 1));
-        try (Response response = http.get(url, headers.build(), name)) {
+        try (Response response = http.getFile(url, file, offset, lengthBytes)) {
             if (response.code() != 206) copy.clear();
             receive(response.body().byteStream(), response.code() == 206 ? endOfRange(response) : file.size());
         }

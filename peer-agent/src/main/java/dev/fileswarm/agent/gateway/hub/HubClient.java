@@ -88,7 +88,9 @@ public final class HubClient implements AutoCloseable {
      * @param notes is told of each retry
      */
     public HubClient(Map<String, String> environment, Consumer<String> notes) throws AgentException {
-        this(environment, new Retries(Thread::sleep, notes));
+        this(environment, new Retries(Thread::sleep, obstacle -> {
+            if (!obstacle.equals(Obstacle.NONE)) notes.accept(obstacle.text());
+        }));
     }
 
     HubClient(Map<String, String> environment, Retries retries) throws AgentException {
@@ -109,13 +111,27 @@ public final class HubClient implements AutoCloseable {
         return variables;
     }
 
-    /** Returns a client with the same connections, which tells another consumer of its retries. It needs no closing. */
-    public HubClient withNotes(Consumer<String> notes) {
+    /** Returns a client with the same connections, which tells another consumer of its retries and of their end. It needs no closing. */
+    public HubClient withNotes(Consumer<Obstacle> notes) {
         return new HubClient(http, new Retries(Thread::sleep, notes));
     }
 
     public Revision resolve(HubSource source) throws AgentException, StoreException, InterruptedException {
-        HttpUrl url = api(source.repository(), "revision", source.revision()).build();
+        return resolve(
+                source, api(source.repository(), "revision", source.revision()).build());
+    }
+
+    /** Asks only who may read the revision, which spares the hub the names of all its files. */
+    public Revision resolveAccess(HubSource source) throws AgentException, StoreException, InterruptedException {
+        return resolve(
+                source,
+                api(source.repository(), "revision", source.revision())
+                        .query("expand=sha&expand=private&expand=gated")
+                        .build());
+    }
+
+    private Revision resolve(HubSource source, HttpUrl url)
+            throws AgentException, StoreException, InterruptedException {
         JsonNode info = fetch(url, source.toString()).body();
         String commit = info.path("sha").stringValue("");
         if (!HubSource.isCommit(commit)) throw HubHttp.invalidAnswer("it names no commit for " + source);
@@ -215,7 +231,7 @@ public final class HubClient implements AutoCloseable {
             try (Response response = http.get(url, Headers.of(), subject)) {
                 byte[] body = response.body().byteStream().readNBytes(MAX_ANSWER_BYTES + 1);
                 if (body.length > MAX_ANSWER_BYTES) throw HubHttp.invalidAnswer("it is too large");
-                return new Page(parse(body), nextPage(response));
+                return new Page(parse(body), nextPage(url, response));
             } catch (JacksonException e) {
                 throw HubHttp.invalidAnswer("it is not JSON");
             }
@@ -236,12 +252,17 @@ public final class HubClient implements AutoCloseable {
         }
     }
 
-    private static @Nullable HttpUrl nextPage(Response response) throws AgentException {
+    /** A proxy may pass on the link of the hub behind it. Only the query of such a link is used. */
+    private @Nullable HttpUrl nextPage(HttpUrl requested, Response response) throws AgentException {
         Matcher link = NEXT_PAGE.matcher(String.join(",", response.headers("Link")));
         if (!link.find()) return null;
         HttpUrl next = response.request().url().resolve(link.group(1));
         if (next == null) throw HubHttp.invalidAnswer("the link to its next page is invalid");
-        return next;
+        boolean isAtEndpoint =
+                next.toString().startsWith(http.url().addPathSegments("api/").toString());
+        return isAtEndpoint
+                ? next
+                : requested.newBuilder().encodedQuery(next.encodedQuery()).build();
     }
 
     @Override

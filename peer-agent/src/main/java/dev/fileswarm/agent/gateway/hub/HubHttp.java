@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
@@ -88,6 +89,20 @@ final class HubHttp implements AutoCloseable {
         throw invalidAnswer("it redirects more than " + MAX_REDIRECTS + " times");
     }
 
+    /** As {@link #get}, for bytes of a file. Refuses the page with which a proxy answers in its place. */
+    Response getFile(HttpUrl url, HubFile file, long offset, long lengthBytes) throws AgentException, IOException {
+        String name = TreePaths.quote(file.path());
+        Headers.Builder headers = new Headers.Builder().add("Accept-Encoding", "identity");
+        if (lengthBytes < file.size()) headers.add("Range", "bytes=" + offset + "-" + (offset + lengthBytes - 1));
+        Response response = get(url, headers.build(), name);
+        boolean mayBeFile = response.code() == 206
+                || response.body().contentLength() == file.size()
+                || file.path().matches("(?i).*html?");
+        if (mayBeFile || !isWebPage(response)) return response;
+        response.close();
+        throw invalidAnswer("it is a web page instead of " + name);
+    }
+
     private boolean isOnHub(HttpUrl url) {
         return url.scheme().equals(endpoint.scheme())
                 && url.host().equals(endpoint.host())
@@ -127,12 +142,15 @@ final class HubHttp implements AutoCloseable {
         String answer = response.request().url().host() + " answered " + response.code()
                 + (reason == null ? "" : " (" + Printable.of(reason) + ")");
         return switch (response.code()) {
-            case 401, 403 -> new HubDeniedException(denied(subject, answer), response, token != null);
+            case 401, 403 -> new HubRefusalException(denied(subject, answer), response, token != null);
             case 404 ->
-                new AgentException(
-                        ErrorCode.HUB_NOT_FOUND,
-                        "cannot find " + subject + ": " + answer,
-                        "check the name and the revision; a data set is named hf://datasets/ORG/REPO");
+                new HubRefusalException(
+                        new AgentException(
+                                ErrorCode.HUB_NOT_FOUND,
+                                "cannot find " + subject + ": " + answer,
+                                "check the name and the revision; a data set is named hf://datasets/ORG/REPO"),
+                        response,
+                        token != null);
             case 407 -> proxyNeedsPassword();
             default -> invalidAnswer(answer);
         };
@@ -147,6 +165,10 @@ final class HubHttp implements AutoCloseable {
                         ? "check the name; for a gated or private repository, set HF_TOKEN or run: hf auth login"
                         : "check that the token in " + token.source()
                                 + " is valid, and that its account has accepted the repository's terms");
+    }
+
+    static boolean isWebPage(Response response) {
+        return String.valueOf(response.header("Content-Type")).startsWith("text/html");
     }
 
     static AgentException invalidAnswer(String reason) {

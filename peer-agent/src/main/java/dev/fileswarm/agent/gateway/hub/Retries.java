@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +30,7 @@ final class Retries {
     private static final Pattern EXHAUSTED = Pattern.compile(";\\s*r\\s*=\\s*0\\s*;\\s*t\\s*=\\s*([0-9]{1,9})");
 
     private final Sleeper sleeper;
-    private final Consumer<String> notes;
+    private final Consumer<Obstacle> notes;
 
     @FunctionalInterface
     interface Sleeper {
@@ -56,7 +55,7 @@ final class Retries {
         }
     }
 
-    Retries(Sleeper sleeper, Consumer<String> notes) {
+    Retries(Sleeper sleeper, Consumer<Obstacle> notes) {
         this.sleeper = sleeper;
         this.notes = notes;
     }
@@ -77,7 +76,9 @@ final class Retries {
         int retries = 0;
         while (true) {
             try {
-                return attempt.run();
+                T result = attempt.run();
+                if (retries > 0) notes.accept(Obstacle.NONE);
+                return result;
             } catch (StoreException e) {
                 throw e;
             } catch (IOException e) {
@@ -94,23 +95,21 @@ final class Retries {
     private void backOff(String problem, IOException failure, int retries) throws AgentException, InterruptedException {
         String message =
                 problem + ": " + Printable.of(Objects.requireNonNullElse(failure.getMessage(), "the connection broke"));
-        Duration delay = failure instanceof BusyException busy && busy.delay != null
-                ? busy.delay
-                : FIRST_DELAY.multipliedBy(1L << retries);
+        Duration requested = failure instanceof BusyException busy ? busy.delay : null;
+        Duration delay = requested == null ? FIRST_DELAY.multipliedBy(1L << retries) : requested;
+        Instant until = requested == null ? Instant.EPOCH : Instant.now().plus(requested);
         if (delay.compareTo(MAX_DELAY) > 0) {
-            throw new AgentException(
-                    ErrorCode.HUB_UNAVAILABLE,
-                    message,
+            throw new HubUnavailableException(
+                    new Obstacle(message, until),
                     Advice.toRepeat("run the command again in " + delay.toMinutes() + " minutes"));
         }
         if (retries == MAX_RETRIES) {
-            throw new AgentException(
-                    ErrorCode.HUB_UNAVAILABLE,
-                    message,
+            throw new HubUnavailableException(
+                    new Obstacle(message, until),
                     Advice.toRepeat(
                             "check the network, HF_ENDPOINT and the proxy variables, then run the command again to resume"));
         }
-        notes.accept(message + "; retrying in " + delay.toSeconds() + " s");
+        notes.accept(new Obstacle(message + "; retrying in " + delay.toSeconds() + " s", until));
         sleeper.sleep(delay);
     }
 

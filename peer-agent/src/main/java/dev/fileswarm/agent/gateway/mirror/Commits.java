@@ -33,9 +33,7 @@ final class Commits {
     }
 
     boolean hasResolved(HubSource source) throws IOException {
-        MirrorRecord.Subject subject = HubSource.isCommit(source.revision())
-                ? Subjects.listing(source.repository(), source.revision())
-                : Subjects.revision(source);
+        MirrorRecord.Subject subject = Subjects.resolution(source);
         for (PeerName mirror : mirrors.names()) {
             if (records.stored(mirror, subject).isPresent()) return true;
         }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.gateway.cache.IncomingFile;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class Download implements PartialFile.Storage {
     private final IncomingFile file;
     private final long totalBytes;
     private final LongSupplier discardedAt;
-    private volatile String note = "";
+    private volatile Obstacle note = Obstacle.NONE;
 
     @GuardedBy("this")
     private @Nullable ScopedContent content;
@@ -72,13 +73,13 @@ final class Download implements PartialFile.Storage {
         return Math.min(file.sizeBytes(), totalBytes - 1);
     }
 
-    /** The obstacle since the last bytes arrived; empty if none is known. */
-    String note() {
+    /** The obstacle since the last bytes arrived. */
+    Obstacle note() {
         return note;
     }
 
-    void setNote(String text) {
-        note = text;
+    void setNote(Obstacle obstacle) {
+        note = obstacle;
     }
 
     @Override
@@ -100,7 +101,7 @@ final class Download implements PartialFile.Storage {
     public void append(ByteBuffer bytes) throws IOException {
         long before = file.sizeBytes();
         file.append(bytes);
-        note = "";
+        note = Obstacle.NONE;
         if (before / Protocol.MAX_READ_BYTES == file.sizeBytes() / Protocol.MAX_READ_BYTES) return;
         synchronized (this) {
             notifyAll();

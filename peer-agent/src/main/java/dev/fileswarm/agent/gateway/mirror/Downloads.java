@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.gateway.cache.IncomingFile;
 import dev.fileswarm.agent.gateway.cache.IncomingFiles;
 import dev.fileswarm.agent.gateway.hub.HubFile;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
@@ -30,7 +31,7 @@ final class Downloads implements AutoCloseable {
     /** Where a file comes from. */
     interface Source {
         /** Completes and verifies the copy, and tells {@code notes} of obstacles. */
-        void fill(PartialFile copy, Consumer<String> notes) throws AgentException, IOException, InterruptedException;
+        void fill(PartialFile copy, Consumer<Obstacle> notes) throws AgentException, IOException, InterruptedException;
 
         /** Called once the file is in the cache. */
         void stored(ContentId content) throws AgentException, IOException;

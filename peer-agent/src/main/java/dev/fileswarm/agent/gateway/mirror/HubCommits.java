@@ -7,6 +7,7 @@ import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.HubRepository;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.hub.ListingCache;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import java.io.IOException;
@@ -72,7 +73,7 @@ final class HubCommits implements AutoCloseable {
                         .filter(MirroredCommit::isHeld);
     }
 
-    private String lookUp(HubSource source, Consumer<String> notes)
+    private String lookUp(HubSource source, Consumer<Obstacle> notes)
             throws AgentException, IOException, InterruptedException {
         MirroredCommit commit = held(source.repository(), source.revision()).orElse(null);
         try {
@@ -88,7 +89,8 @@ final class HubCommits implements AutoCloseable {
     private MirroredCommit fetch(HubSource source, HubClient client)
             throws AgentException, IOException, InterruptedException {
         HubRepository repository = source.repository();
-        HubClient.Revision revision = PublicAccess.resolve(source, client);
+        HubClient.Revision revision = PublicAccess.resolve(
+                source, client, records.find(Subjects.resolution(source)).isPresent());
         MirroredCommit held = held(repository, revision.commit()).orElse(null);
         if (held != null && held.listing().info().equals(Optional.of(revision.info()))) return held;
         try (Growth growth = new Growth(repository)) {

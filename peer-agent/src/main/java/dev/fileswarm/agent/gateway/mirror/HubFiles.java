@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubClient;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
@@ -22,10 +23,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A mirror's files. Each is downloaded from the hub once, and again only when no machine can supply it. Thread-safe. */
-final class HubFiles {
+final class HubFiles implements AutoCloseable {
     private static final Duration READ_WAIT = Duration.ofSeconds(1);
 
     private final HubClient hub;
+    private final PublicAccess access;
     private final OwnRecords records;
     private final ContentReader reader;
     private final Downloads downloads;
@@ -33,6 +35,7 @@ final class HubFiles {
 
     HubFiles(HubClient hub, OwnRecords records, ContentReader reader, Downloads downloads, TrackerClient tracker) {
         this.hub = hub;
+        this.access = new PublicAccess(hub);
         this.records = records;
         this.reader = reader;
         this.downloads = downloads;
@@ -42,7 +45,7 @@ final class HubFiles {
     Answer locate(CommitFile file) throws AgentException, IOException, InterruptedException {
         MirrorRecord record = records.find(file.subject()).orElse(null);
         if (record != null && !downloads.isUnfinished(file.name()) && isOnlyElsewhere(file.contentOf(record))) {
-            return new Answer(new Status(null, "", List.of(record), 0, discardedAt(file)));
+            return new Answer(new Status(null, Obstacle.NONE, List.of(record), 0, discardedAt(file)));
         }
         return read(file, 0, 0);
     }
@@ -69,10 +72,11 @@ final class HubFiles {
                         part.data());
             }
         }
-        MirrorRecord record = records.find(file.subject()).orElseThrow(() -> MirrorException.stalled(""));
+        MirrorRecord record = records.find(file.subject()).orElseThrow(() -> MirrorException.stalled(Obstacle.NONE));
         ByteBuffer data = ByteBuffer.allocate((int) Math.min(length, file.sizeBytes() - offset));
         reader.copy(file.contentOf(record), offset, data.capacity(), data::put);
-        return new Answer(new Status(null, "", List.of(record), file.sizeBytes(), discardedAt(file)), data.flip());
+        return new Answer(
+                new Status(null, Obstacle.NONE, List.of(record), file.sizeBytes(), discardedAt(file)), data.flip());
     }
 
     /** A download writes its record before it ends, so in this order a file is never missed. */
@@ -106,6 +110,11 @@ final class HubFiles {
         return reader.incoming().discardedAtMillis(file.name());
     }
 
+    @Override
+    public void close() {
+        access.close();
+    }
+
     private final class FromHub implements Downloads.Source {
         private final CommitFile file;
 
@@ -114,8 +123,9 @@ final class HubFiles {
         }
 
         @Override
-        public void fill(PartialFile copy, Consumer<String> notes)
+        public void fill(PartialFile copy, Consumer<Obstacle> notes)
                 throws AgentException, IOException, InterruptedException {
+            access.confirm(file.commit().source(), notes);
             hub.withNotes(notes).download(file.repository(), file.commit().sha(), file.file(), copy);
         }
 

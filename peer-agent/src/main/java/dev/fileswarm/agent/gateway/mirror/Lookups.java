@@ -1,12 +1,14 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,7 @@ final class Lookups<K, V> implements AutoCloseable {
     @FunctionalInterface
     interface Lookup<K, V> {
         /** Tells {@code notes} of each failure after which it tries again. */
-        V find(K key, Consumer<String> notes) throws AgentException, IOException, InterruptedException;
+        V find(K key, Consumer<Obstacle> notes) throws AgentException, IOException, InterruptedException;
     }
 
     /** Guarded by the lock of the table. */
@@ -38,7 +40,7 @@ final class Lookups<K, V> implements AutoCloseable {
         @Nullable
         MirrorException failure;
 
-        String note = "";
+        Obstacle note = Obstacle.NONE;
         boolean isRunning;
         boolean isSlow;
         Instant expiry = Instant.MIN;
@@ -69,7 +71,7 @@ final class Lookups<K, V> implements AutoCloseable {
         Entry<V> entry = entryOf(key);
         if (!entry.isRunning && !clock.instant().isBefore(entry.expiry)) start(key, entry);
         long deadlineNanos = System.nanoTime() + maxWait.toNanos();
-        String knownNote = entry.note;
+        Obstacle knownNote = entry.note;
         while (entry.isRunning && entry.note.equals(knownNote) && !(entry.isSlow && entry.value != null)) {
             long remainingNanos = deadlineNanos - System.nanoTime();
             if (remainingNanos <= 0) break;
@@ -79,6 +81,19 @@ final class Lookups<K, V> implements AutoCloseable {
         if (entry.value != null) return entry.value;
         if (entry.failure != null) throw entry.failure;
         throw new MirrorException(MirrorException.Reason.PENDING, entry.note);
+    }
+
+    /** Waits for as long as the lookup takes, and never returns an expired answer. */
+    synchronized V awaitFresh(K key, Consumer<Obstacle> notes) throws MirrorException, InterruptedException {
+        Entry<V> entry = entryOf(key);
+        if (!entry.isRunning && !clock.instant().isBefore(entry.expiry)) start(key, entry);
+        while (entry.isRunning) {
+            notes.accept(entry.note);
+            wait();
+        }
+        if (entry.failure != null) throw entry.failure;
+        notes.accept(Obstacle.NONE);
+        return Objects.requireNonNull(entry.value);
     }
 
     /** Drops an answer that has become useless. */
@@ -109,7 +124,7 @@ final class Lookups<K, V> implements AutoCloseable {
         entry.isRunning = true;
         entry.isSlow = false;
         entry.failure = null;
-        entry.note = "";
+        entry.note = Obstacle.NONE;
         threads.execute(() -> {
             try {
                 succeed(entry, lookup.find(key, note -> note(entry, note)));
@@ -119,7 +134,7 @@ final class Lookups<K, V> implements AutoCloseable {
         });
     }
 
-    private synchronized void note(Entry<V> entry, String note) {
+    private synchronized void note(Entry<V> entry, Obstacle note) {
         entry.note = note;
         notifyAll();
     }

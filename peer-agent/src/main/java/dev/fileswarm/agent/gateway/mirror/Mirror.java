@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubSource;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.RepositoryPattern;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
@@ -44,7 +45,7 @@ final class Mirror implements MirrorCalls.Handler, AutoCloseable {
                     ? commits.resolve(source)
                     : commits.heldOrResolved(source);
             MirroredCommit commit = resolved.commit();
-            Status status = new Status(null, "", resolved.records(), 0, 0);
+            Status status = new Status(null, Obstacle.NONE, resolved.records(), 0, 0);
             return switch (query.operation()) {
                 case RESOLVE -> new Answer(status);
                 case LIST -> new Answer(status, commit.listingPart(query.offset(), query.length()));
@@ -84,6 +85,7 @@ final class Mirror implements MirrorCalls.Handler, AutoCloseable {
     @Override
     public void close() {
         commits.close();
+        files.close();
         hub.close();
     }
 }

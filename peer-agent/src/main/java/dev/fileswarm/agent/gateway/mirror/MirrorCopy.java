@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
@@ -19,11 +20,11 @@ final class MirrorCopy {
     private final CommitFile file;
     private final Records records;
     private final ContentReader reader;
-    private final Consumer<String> notes;
+    private final Consumer<Obstacle> notes;
     private final Deque<Read> open = new ArrayDeque<>();
     private Location location;
 
-    MirrorCopy(CommitFile file, Location location, Records records, ContentReader reader, Consumer<String> notes) {
+    MirrorCopy(CommitFile file, Location location, Records records, ContentReader reader, Consumer<Obstacle> notes) {
         this.file = file;
         this.location = location;
         this.records = records;
@@ -49,7 +50,7 @@ final class MirrorCopy {
                 sink.write(answer.data());
                 deadlineNanos = System.nanoTime() + reader.timeouts().stall().toNanos();
             } else {
-                String note = location.mirror().noteOf(answer);
+                Obstacle note = location.mirror().noteOf(answer);
                 if (deadlineNanos - System.nanoTime() <= 0) throw MirrorException.stalled(note);
                 notes.accept(note);
             }

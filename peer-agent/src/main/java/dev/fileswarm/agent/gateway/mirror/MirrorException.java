@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.gateway.hub.HubUnavailableException;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -46,9 +48,15 @@ public final class MirrorException extends AgentException {
     }
 
     private final Reason reason;
+    private final Obstacle obstacle;
 
     MirrorException(Reason reason, String message) {
-        super(Kind.FAILED, reason.text(), message, "");
+        this(reason, new Obstacle(message));
+    }
+
+    MirrorException(Reason reason, Obstacle obstacle) {
+        super(Kind.FAILED, reason.text(), obstacle.text(), "");
+        this.obstacle = obstacle;
         this.reason = reason;
     }
 
@@ -57,6 +65,11 @@ public final class MirrorException extends AgentException {
         String message = String.valueOf(failure.getMessage());
         return switch (failure) {
             case MirrorException known -> known;
+            case HubUnavailableException e -> new MirrorException(Reason.UNAVAILABLE, e.obstacle());
+            case AgentException e
+            when e.is(ErrorCode.HUB_DENIED) ->
+                new MirrorException(
+                        Reason.UNAVAILABLE, message + "; " + e.advice().text());
             case StoreException disk -> of(DiskProblems.of(disk));
             case AgentException e
             when e.is(ErrorCode.DISK_FULL) ->
@@ -82,14 +95,20 @@ public final class MirrorException extends AgentException {
                 "the bytes so far could not be verified, so the download starts again; repeat the request");
     }
 
-    /** No data has arrived in time. The note is the last known obstacle, or empty. */
-    static MirrorException stalled(String note) {
+    /** No data has arrived in time. The note is the last known obstacle. */
+    static MirrorException stalled(Obstacle note) {
         return new MirrorException(
                 Reason.UNAVAILABLE,
-                note.isEmpty() ? "these bytes have not arrived from the hub yet; repeat the request" : note);
+                note.text().isEmpty()
+                        ? new Obstacle("these bytes have not arrived from the hub yet; repeat the request")
+                        : note);
     }
 
     public Reason reason() {
         return reason;
+    }
+
+    public Obstacle obstacle() {
+        return obstacle;
     }
 }

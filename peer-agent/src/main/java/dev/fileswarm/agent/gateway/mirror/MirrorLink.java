@@ -1,10 +1,12 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
 import java.time.Duration;
+import java.time.Instant;
 
 /** A gateway's way to one mirror. Thread-safe. */
 sealed interface MirrorLink permits MirrorLink.Own, RemoteMirror {
@@ -26,10 +28,11 @@ sealed interface MirrorLink permits MirrorLink.Own, RemoteMirror {
         throw new MirrorException(Reason.parse(failure), noteOf(answer));
     }
 
-    default String noteOf(Answer answer) {
-        return answer.status().note().isEmpty()
-                ? ""
-                : "mirror " + name() + ": " + answer.status().note();
+    default Obstacle noteOf(Answer answer) {
+        Protocol.Status status = answer.status();
+        if (status.note().isEmpty()) return Obstacle.NONE;
+        return new Obstacle(
+                "mirror " + name() + ": " + status.note(), Instant.now().plusSeconds(status.retryAfter()));
     }
 
     /** The mirror in this agent. */

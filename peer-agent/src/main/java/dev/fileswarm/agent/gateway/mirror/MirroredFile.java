@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.cache.IncomingFiles;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import dev.fileswarm.agent.service.AgentException;
@@ -151,7 +152,7 @@ public final class MirroredFile {
         }
 
         @Override
-        public void fill(PartialFile copy, Consumer<String> notes)
+        public void fill(PartialFile copy, Consumer<Obstacle> notes)
                 throws AgentException, IOException, InterruptedException {
             boolean isFromOneSource = copy.sizeBytes() == 0;
             Location from = first;
@@ -178,14 +179,15 @@ public final class MirroredFile {
         }
 
         /** Waits for a mirror that can continue, for as long as readers wait. */
-        private Location locateAgain(Consumer<String> notes) throws AgentException, IOException, InterruptedException {
+        private Location locateAgain(Consumer<Obstacle> notes)
+                throws AgentException, IOException, InterruptedException {
             long deadlineNanos = System.nanoTime() + reader.timeouts().stall().toNanos();
             while (true) {
                 try {
                     return Location.find(file, mirrors, records);
                 } catch (MirrorException e) {
                     if (e.reason() != Reason.MIRROR_OFFLINE || deadlineNanos - System.nanoTime() <= 0) throw e;
-                    notes.accept(String.valueOf(e.getMessage()));
+                    notes.accept(e.obstacle());
                 }
                 Thread.sleep(RECONNECT_PAUSE);
             }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.mirror;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.peer.wire.MirrorFrame;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import java.nio.ByteBuffer;
@@ -51,8 +52,25 @@ final class Protocol {
      * @param note the failure's message, or what a download is waiting for
      * @param available how many bytes of the file the mirror can send without waiting
      * @param discardedAt as in {@link MirrorRecord}
+     * @param retryAfter the seconds that remain of a pause which the hub has asked for
      */
-    record Status(@Nullable String failure, String note, List<MirrorRecord> records, long available, long discardedAt) {
+    record Status(
+            @Nullable String failure,
+            String note,
+            List<MirrorRecord> records,
+            long available,
+            long discardedAt,
+            int retryAfter) {
+        Status(@Nullable String failure, Obstacle note, List<MirrorRecord> records, long available, long discardedAt) {
+            this(
+                    failure,
+                    note.text(),
+                    records,
+                    available,
+                    discardedAt,
+                    Math.clamp(note.remainingSeconds(), 0, Integer.MAX_VALUE));
+        }
+
         Status {
             note = Printable.of(note.substring(0, Math.min(note.length(), MAX_NOTE_CHARS)));
             records = List.copyOf(records);
@@ -65,8 +83,7 @@ final class Protocol {
         }
 
         static Answer of(MirrorException failure) {
-            return new Answer(
-                    new Status(failure.reason().text(), String.valueOf(failure.getMessage()), List.of(), 0, 0));
+            return new Answer(new Status(failure.reason().text(), failure.obstacle(), List.of(), 0, 0));
         }
     }
 

@@ -27,6 +27,13 @@ final class Subjects {
         return of("listing", repository, commit);
     }
 
+    /** The record that exists once a mirror has resolved the source. */
+    static MirrorRecord.Subject resolution(HubSource source) {
+        return HubSource.isCommit(source.revision())
+                ? listing(source.repository(), source.revision())
+                : revision(source);
+    }
+
     /** The value is the content id of the file. Commits share the record of an unchanged file. */
     static MirrorRecord.Subject file(HubRepository repository, HubFile file) {
         return of("file", repository, file.oid());

@@ -52,7 +52,7 @@ final class TrustedMirrors {
         return agent.reader().timeouts().firstByte().dividedBy(2);
     }
 
-    /** Empty if no trusted machine is a mirror. */
+    /** Empty if no trusted machine is a mirror. Fails as {@code PENDING} if a mirror only needs more time. */
     <T> Optional<T> ask(HubRepository repository, Question<T> question)
             throws AgentException, IOException, InterruptedException {
         List<MirrorLink> mirrors = allowing(repository);
@@ -71,7 +71,10 @@ final class TrustedMirrors {
             Optional<T> recorded = question.fromRecords(mirror);
             if (recorded.isPresent()) return recorded;
         }
-        throw failures.getFirst();
+        throw failures.stream()
+                .filter(failure -> failure.reason() == Reason.PENDING)
+                .findFirst()
+                .orElse(failures.getFirst());
     }
 
     /** Waits for a hub that is only slow. If the hub fails, an old record is better than waiting for the mirror's next try. */
@@ -87,12 +90,10 @@ final class TrustedMirrors {
                 Optional<T> recorded = note.isEmpty() ? Optional.empty() : question.fromRecords(mirror);
                 if (recorded.isPresent()) return recorded.get();
                 if (deadlineNanos - System.nanoTime() <= 0) {
+                    if (!note.isEmpty()) throw new MirrorException(Reason.UNAVAILABLE, e.obstacle());
                     throw new MirrorException(
-                            Reason.UNAVAILABLE,
-                            note.isEmpty()
-                                    ? "the hub has not answered the mirror " + mirror.name()
-                                            + " yet; repeat the request"
-                                    : note);
+                            Reason.PENDING,
+                            "the hub has not answered the mirror " + mirror.name() + " yet; repeat the request");
                 }
             }
         }

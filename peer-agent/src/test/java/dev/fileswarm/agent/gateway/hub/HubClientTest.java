@@ -259,12 +259,7 @@ class HubClientTest {
         environment.put("HF_TOKEN", "secret");
         String cdn = "http://127.0.0.1:" + hub.cdn.getPort();
         String tree = "/api/models/org/model/tree/" + commit;
-        hub.script(
-                "/tree/",
-                json(List.of())
-                        .newBuilder()
-                        .addHeader("Link", "<" + cdn + tree + ">; rel=\"next\"")
-                        .build());
+        hub.script("/tree/", redirect(cdn + tree));
 
         download("w.bin");
 
@@ -272,6 +267,34 @@ class HubClientTest {
         assertThat(headers(hub.cdnRequests, "Authorization"))
                 .hasSizeGreaterThan(1)
                 .containsOnlyNulls();
+    }
+
+    @Test
+    void every_page_is_asked_of_the_endpoint_whatever_the_link_names() throws Exception {
+        String origin = "http://127.0.0.1:" + hub.cdn.getPort() + "/api/models/org/model/tree/" + commit;
+        hub.script(
+                "/tree/",
+                json(List.of())
+                        .newBuilder()
+                        .addHeader("Link", "<" + origin + "?cursor=2>; rel=\"next\"")
+                        .build());
+
+        assertThat(list()).extracting(HubFile::path).containsExactly("empty", "w.bin");
+        assertThat(hub.cdnRequests).isEmpty();
+    }
+
+    @Test
+    void the_page_of_a_proxy_does_not_replace_a_partial_file() throws Exception {
+        Files.writeString(target, "012");
+        hub.script(
+                "w.bin",
+                status(200, "Content-Type: text/html")
+                        .newBuilder()
+                        .body("<h1>Sign in</h1>")
+                        .build());
+
+        assertFails("hub-invalid-answer", () -> download("w.bin"));
+        assertThat(target).hasContent("012");
     }
 
     @Test

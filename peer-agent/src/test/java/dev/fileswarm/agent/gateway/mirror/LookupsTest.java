@@ -3,6 +3,7 @@ package dev.fileswarm.agent.gateway.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,7 +48,7 @@ class LookupsTest {
     @Test
     void a_throttled_lookup_is_not_repeated_and_the_old_answer_serves() throws Exception {
         hub = (_, notes) -> {
-            notes.accept("answered 429");
+            notes.accept(new Obstacle("answered 429"));
             return new LinkedBlockingQueue<String>().take();
         };
 
@@ -68,6 +69,16 @@ class LookupsTest {
             throw new MirrorException(Reason.GATED, "gated");
         };
         assertThatThrownBy(() -> getAt(65)).hasMessage("gated");
+    }
+
+    @Test
+    void a_caller_that_needs_a_fresh_answer_fails_in_an_outage() {
+        hub = (_, _) -> {
+            throw new IOException("connection refused");
+        };
+        now = Instant.ofEpochSecond(60);
+
+        assertThatThrownBy(() -> lookups.awaitFresh("main", _ -> {})).hasMessage("connection refused");
     }
 
     private String getAt(long second) throws Exception {

@@ -50,7 +50,12 @@ final class Misses {
     }
 
     private void record(HubRequest request, AgentException failure) {
-        String reason = failure instanceof NotFoundException notFound ? notFound.reason() : failure.code();
+        String reason = switch (failure) {
+            case NotFoundException notFound -> notFound.reason();
+            case MirrorException e
+            when e.reason() == MirrorException.Reason.PENDING -> MirrorException.Reason.UNAVAILABLE.text();
+            default -> failure.code();
+        };
         counts.merge(reason, 1L, Long::sum);
         String subject =
                 request.id() + "@" + request.revision() + (request.path().isEmpty() ? "" : "/" + request.path());
@@ -62,6 +67,11 @@ final class Misses {
 
     /** From release 1.0, huggingface_hub repeats a file's GET after a 429 but not after a 503. Earlier releases do the opposite. */
     private static Refusal temporary(Exchange exchange, HubRequest request, AgentException failure) {
+        long pauseSeconds = failure instanceof MirrorException e ? e.obstacle().remainingSeconds() : 0;
+        if (pauseSeconds > 0) {
+            exchange.setHeader("Retry-After", Long.toString(pauseSeconds));
+            exchange.setHeader("RateLimit", "\"mirror\";r=0;t=" + pauseSeconds);
+        }
         boolean retriesOnly429 = request.operation() == HubRequest.Operation.FILE
                 && exchange.header("User-Agent")
                         .filter(HUB_LIBRARY_FROM_1.asPredicate())

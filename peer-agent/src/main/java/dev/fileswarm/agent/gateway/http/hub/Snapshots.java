@@ -10,11 +10,15 @@ import dev.fileswarm.agent.gateway.mirror.Mirrors;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /** Finds the files for a request: in an import or a pushed artifact if there is one, and otherwise at a mirror. Thread-safe. */
 final class Snapshots {
+    /** Clients neither time out nor repeat their first request to the API, whereas they do both for a file. */
+    private static final Duration MAX_LISTING_WAIT = Duration.ofMinutes(10);
+
     private final ArtifactReader reader;
     private final Repositories repositories;
     private final Mirrors mirrors;
@@ -36,7 +40,9 @@ final class Snapshots {
     }
 
     Snapshot open(HubRequest request) throws AgentException, IOException, InterruptedException {
-        return recent.get(request.withoutPath()).opener().open();
+        return patiently(request, _ -> recent.get(request.withoutPath()))
+                .opener()
+                .open();
     }
 
     /** Opens the newest import of a repository, whichever revision it is. */
@@ -50,7 +56,24 @@ final class Snapshots {
         try {
             return repositories.refs(request);
         } catch (AgentException miss) {
-            return Map.of(HubSource.DEFAULT_BRANCH, mirrored(request, miss).sha());
+            return Map.of(
+                    HubSource.DEFAULT_BRANCH,
+                    patiently(request, _ -> mirrored(request, miss)).sha());
+        }
+    }
+
+    /** Asks again while a mirror is listing the commit. Each try waits for some seconds at the mirror. */
+    private static <T> T patiently(HubRequest request, RecentAnswers.Lookup<HubRequest, T> lookup)
+            throws AgentException, IOException {
+        long deadlineNanos = System.nanoTime() + MAX_LISTING_WAIT.toNanos();
+        while (true) {
+            try {
+                return lookup.find(request);
+            } catch (MirrorException e) {
+                if (e.reason() != MirrorException.Reason.PENDING
+                        || request.operation() == HubRequest.Operation.FILE
+                        || deadlineNanos - System.nanoTime() <= 0) throw e;
+            }
         }
     }
 
