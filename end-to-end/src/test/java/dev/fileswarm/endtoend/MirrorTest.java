@@ -24,6 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -256,6 +260,144 @@ class MirrorTest {
         }
     }
 
+    @Test
+    void nothing_more_is_fetched_of_a_repository_that_became_gated_or_private() throws Exception {
+        for (String field : List.of("gated", "private")) {
+            StandInHub.Repository repository = hub.add("org/now-" + field, MODEL);
+            String file = "/org/now-" + field + "/resolve/" + COMMIT + "/model.bin";
+            assertThat(ben.head(file).statusCode()).isEqualTo(200);
+            repository.info.put(field, true);
+
+            for (Gateway gateway : List.of(ben, anna, tiny)) {
+                assertThat(List.of(
+                                gateway.get(file, "Range", "bytes=0-7").statusCode(),
+                                gateway.get(file).statusCode()))
+                        .containsOnly(field.equals("gated") ? 403 : 404);
+            }
+            assertThat(repository.downloads).isEmpty();
+        }
+    }
+
+    @Test
+    void a_restarted_mirror_follows_the_hubs_metadata_but_not_the_page_of_a_proxy() throws Exception {
+        Fileswarm home = home("mi-proxied").with("HF_TOKEN", "").with("HF_HUB_DISABLE_IMPLICIT_TOKEN", "1");
+        Gateway before = mirror(home, "mi-proxied", "hf://proxied/*");
+        List<Integer> statuses = List.of(200, 401, 403, 404);
+        for (int status : statuses) {
+            StandInHub.Repository repository = hub.add("proxied/" + status, Map.of("model.bin", bytes("cached")));
+            assertThat(before.text(weights("proxied/" + status))).isEqualTo("cached");
+            repository.proxyStatus = status;
+        }
+        StandInHub.Repository retagged = hub.add("proxied/tags", MODEL);
+        assertThat(before.text("/api/models/proxied/tags")).contains(COMMIT);
+        retagged.info.put("tags", List.of("added"));
+        hub.add("proxied/new", MODEL).proxyStatus = 404;
+        before.agent.stop();
+
+        Gateway after = mirror(home, "mi-proxied", "hf://proxied/*");
+
+        for (int status : statuses)
+            assertThat(after.text(weights("proxied/" + status))).isEqualTo("cached");
+        after.awaitFailure(503, "answered 404", weights("proxied/new"));
+        until(() -> after.text("/api/models/proxied/tags/revision/main").contains("added"));
+    }
+
+    @Test
+    void the_rest_of_a_rate_limit_is_passed_on() throws Exception {
+        hub.add("org/window", MODEL).throttles.add(600);
+        hub.add("org/hours", MODEL).throttles.addAll(Collections.nCopies(100, 7_200));
+        StandInHub.Repository listed = hub.add("org/listed", MODEL);
+        assertThat(ben.text("/api/models/org/listed")).contains(COMMIT);
+        listed.throttles.add(600);
+
+        Map.of("org/window", 600, "org/listed", 600, "org/hours", 7_200)
+                .forEach((name, seconds) -> patiently().untilAsserted(() -> {
+                    HttpResponse<?> response = ben.send("GET", weights(name), "User-Agent", "hf_hub/1.0");
+                    assertMiss(response, 429, null, "answered 429");
+                    assertThat(Integer.parseInt(header(response, "Retry-After")))
+                            .isBetween(seconds - 200, seconds);
+                    assertThat(header(response, "RateLimit")).endsWith(";r=0;t=" + header(response, "Retry-After"));
+                }));
+    }
+
+    @Test
+    void ranges_outlast_the_restart_of_a_mirror_whose_file_was_passed_through() throws Exception {
+        StandInHub.Repository repository = hub.add("pass/model", MODEL);
+        repository.holdHalfway();
+        Fileswarm home = home("mi-restarted");
+        Gateway mirror = mirror(home, "mi-restarted", "hf://pass/*");
+        Gateway gateway = new Gateway(home("mi-passing"), "--trust=mi-restarted", "--cache-size=1MiB");
+        InputStream client = gateway.begin("pass/model", WEIGHTS);
+        mirror.agent.stop();
+        assertThatIOException().isThrownBy(client::readAllBytes);
+        repository.release();
+
+        mirror(home, "mi-restarted", "hf://pass/*");
+
+        gateway.assertRange(weights("pass/model"), 0, 1);
+        gateway.assertRange(weights("pass/model"), HALF, 2 * HALF);
+    }
+
+    @Test
+    void after_a_wrong_header_only_a_client_that_starts_again_gets_ranges() throws Exception {
+        hub.add("org/header", MODEL).wrongDownloads.set(1);
+        String file = weights("org/header");
+        assertThat(anna.get(file, "Range", "bytes=0-7").body().readAllBytes()).hasSize(8);
+        patiently()
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> Arrays.equals(anna.get(file).body().readAllBytes(), WEIGHTS));
+
+        anna.assertRange(file, 0, 1);
+        assertMiss(anna.get(file, "Range", "bytes=100-199"), 409, null, "whole file");
+        anna.assertRange(file, 0, HALF);
+        anna.assertRange(file, HALF, 2 * HALF);
+        assertMiss(anna.get(file, "Range", "bytes=" + HALF + "-" + 2 * HALF), 409, null, "whole file");
+    }
+
+    @Test
+    void the_first_request_waits_for_a_long_listing() throws Exception {
+        hub.add("org/long", shards(2_500, bytes("x"))).pageDelay = Duration.ofMillis(2_200);
+
+        HttpResponse<InputStream> response = anna.send("GET", "/api/models/org/long");
+
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(JSON.readTree(response.body()).path("siblings")).hasSize(2_500);
+    }
+
+    @Test
+    void headers_of_shards_start_no_download() throws Exception {
+        Map<String, byte[]> shards = shards(80, Arrays.copyOf(WEIGHTS, 300_000));
+        StandInHub.Repository repository = hub.add("org/shards", shards);
+
+        for (String shard : shards.keySet()) ben.assertRange("/org/shards/resolve/main/" + shard, 0, 100_001);
+        anna.assertRange("/org/shards/resolve/main/0.safetensors", 8, 200_000);
+
+        assertThat(repository.downloads).isEmpty();
+    }
+
+    @Test
+    void weights_leave_downloads_for_small_files() throws Exception {
+        StandInHub.Repository repository = hub.add("busy/shards", shards(65, new byte[100]));
+        hub.add("busy/other", Map.of("config.json", bytes("{}")));
+        repository.holdHalfway();
+        Gateway mirror = mirror(home("mi-busy"), "mi-busy", "hf://busy/*");
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            IntStream.range(0, 64)
+                    .forEach(i -> clients.execute(() -> mirror.get("/busy/shards/resolve/main/" + i + ".safetensors")));
+        }
+
+        assertThat(mirror.text("/busy/other/resolve/main/config.json")).isEqualTo("{}");
+        mirror.awaitFailure(503, "64 downloads", "/busy/shards/resolve/main/64.safetensors");
+        repository.release();
+    }
+
+    /** Distinct files that start with the same bytes. */
+    private static Map<String, byte[]> shards(int count, byte[] start) {
+        return IntStream.range(0, count)
+                .boxed()
+                .collect(Collectors.toMap(i -> i + ".safetensors", i -> Arrays.copyOf(start, start.length + i)));
+    }
+
     private Fileswarm home(String name) {
         Fileswarm home = hub.usedBy(network.home(name));
         home.run("register", name).expect(0);
@@ -353,6 +495,14 @@ class MirrorTest {
         /** On a busy machine, a timeout may come before the expected reason. */
         void awaitFailure(int status, String reason, String path, String... headers) {
             patiently().untilAsserted(() -> assertMiss(send("GET", path, headers), status, null, reason));
+        }
+
+        void assertRange(String path, int start, int end) throws IOException {
+            HttpResponse<InputStream> response = get(path, "Range", "bytes=" + start + "-" + (end - 1));
+            assertThat(response.statusCode())
+                    .as(header(response, "X-Error-Message"))
+                    .isEqualTo(206);
+            assertThat(response.body().readAllBytes()).isEqualTo(Arrays.copyOfRange(WEIGHTS, start, end));
         }
 
         String text(String path) throws IOException {

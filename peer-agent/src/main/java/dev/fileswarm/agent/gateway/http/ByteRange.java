@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The bytes from {@code start} up to, but not including, {@code end}. */
-record ByteRange(long start, long end) {
+public record ByteRange(long start, long end) {
     private static final Pattern SINGLE = Pattern.compile("bytes=[ \\t]*([0-9]*)-([0-9]*)", Pattern.CASE_INSENSITIVE);
     private static final BigInteger MAX_POSITION = BigInteger.valueOf(Long.MAX_VALUE - 1);
 
@@ -27,6 +27,14 @@ record ByteRange(long start, long end) {
         if (!last.isEmpty() && number(last) < number(first)) return Optional.empty();
         long end = last.isEmpty() ? sizeBytes : Math.min(sizeBytes, number(last) + 1);
         return Optional.of(new ByteRange(Math.min(number(first), sizeBytes), end));
+    }
+
+    /** The range that a request asks for without a condition; otherwise the whole file. */
+    public static ByteRange of(Exchange exchange, long sizeBytes) {
+        return exchange.header("Range")
+                .filter(_ -> exchange.header("If-Range").isEmpty())
+                .flatMap(header -> parse(header, sizeBytes))
+                .orElse(new ByteRange(0, sizeBytes));
     }
 
     private static long number(String digits) {

@@ -140,6 +140,12 @@ public final class Exchange {
                 + request.getHttpURI().getAuthority();
     }
 
+    /** Tells clients apart as far as HTTP allows: by address and program. */
+    public String client() {
+        return Request.getRemoteAddr(request) + " "
+                + header("User-Agent").orElse("").hashCode();
+    }
+
     /** The host that the client has named, without the port. */
     String host() {
         return Request.getServerName(request);

@@ -51,7 +51,7 @@ public record ServedFile(String name, String hash, long sizeBytes, Instant modif
             // Not 416, which curl and wget take to mean that their copy is complete.
             throw new Refusal(
                     409,
-                    "an earlier download of this file could not be verified, so it has no ranges for now",
+                    "an earlier download of this file could not be verified, so it cannot be resumed",
                     "delete any partial copy, and request the whole file");
         }
         if (range.length() == 0) {

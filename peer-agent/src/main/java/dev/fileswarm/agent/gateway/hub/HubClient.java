@@ -214,10 +214,27 @@ public final class HubClient implements AutoCloseable {
     /** Completes and verifies a partial file, and returns how many bytes were received. */
     public long download(HubRepository repository, String commit, HubFile file, PartialFile copy)
             throws AgentException, IOException, InterruptedException {
-        HttpUrl url = http.url()
+        return new FileDownload(http, retries, fileUrl(repository, commit, file), file, copy).run();
+    }
+
+    /** Reads a range near the start of a file. The hub has no hash that could verify it. */
+    public byte[] read(HubSource commit, HubFile file, long offset, int length)
+            throws AgentException, StoreException, InterruptedException {
+        HttpUrl url = fileUrl(commit.repository(), commit.revision(), file);
+        return retries.run("read " + TreePaths.quote(file.path()), () -> {
+            try (Response response = http.getFile(url, file, offset, length)) {
+                if (response.code() != 206) response.body().source().skip(offset);
+                else if (!String.valueOf(response.header("Content-Range")).startsWith("bytes " + offset + "-"))
+                    throw HubHttp.invalidAnswer("it has another range than the one requested");
+                return response.body().source().readByteArray(length);
+            }
+        });
+    }
+
+    private HttpUrl fileUrl(HubRepository repository, String commit, HubFile file) {
+        return http.url()
                 .addPathSegments(repository.path() + "/resolve/" + commit + "/" + file.path())
                 .build();
-        return new FileDownload(http, retries, url, file, copy).run();
     }
 
     private HttpUrl.Builder api(HubRepository repository, String operation, String revision) {

@@ -9,11 +9,16 @@ import dev.fileswarm.agent.tracker.MirrorRecord;
  * A file of a mirrored commit.
  *
  * @param name of its download, and the same in all commits that have the file
+ * @param headerOnly whether the client wants only {@linkplain FileHeaders its header}
  */
-record CommitFile(MirroredCommit commit, HubFile file, MirrorRecord.Subject subject, String name) {
+record CommitFile(MirroredCommit commit, HubFile file, MirrorRecord.Subject subject, String name, boolean headerOnly) {
     static CommitFile of(MirroredCommit commit, HubFile file) {
         MirrorRecord.Subject subject = Subjects.file(commit.source().repository(), file);
-        return new CommitFile(commit, file, subject, Subjects.fileName(subject));
+        return new CommitFile(commit, file, subject, Subjects.fileName(subject), /* headerOnly= */ false);
+    }
+
+    CommitFile withHeaderOnly(boolean value) {
+        return new CommitFile(commit, file, subject, name, value);
     }
 
     HubRepository repository() {
@@ -25,7 +30,7 @@ record CommitFile(MirroredCommit commit, HubFile file, MirrorRecord.Subject subj
     }
 
     Protocol.Query query(Protocol.Operation operation, long offset, int length) {
-        return new Protocol.Query(operation, commit.source().toString(), file.path(), offset, length);
+        return new Protocol.Query(operation, commit.source().toString(), file.path(), offset, length, headerOnly);
     }
 
     ScopedContent contentOf(MirrorRecord record) throws MirrorException {

@@ -49,7 +49,7 @@ final class Commits {
 
         @Override
         public Query query() {
-            return new Query(Protocol.Operation.RESOLVE, source.toString(), "", 0, 0);
+            return new Query(Protocol.Operation.RESOLVE, source.toString(), "", 0, 0, /* headerOnly= */ false);
         }
 
         @Override
@@ -96,8 +96,13 @@ final class Commits {
                 throws MirrorException, InterruptedException {
             String commitSource = commit.source().toString();
             while (rest.hasRemaining()) {
-                Query query =
-                        new Query(Protocol.Operation.LIST, commitSource, "", rest.position(), Protocol.MAX_READ_BYTES);
+                Query query = new Query(
+                        Protocol.Operation.LIST,
+                        commitSource,
+                        "",
+                        rest.position(),
+                        Protocol.MAX_READ_BYTES,
+                        /* headerOnly= */ false);
                 ByteBuffer part = mirror.send(query, mirrors.timeout()).await().data();
                 if (!part.hasRemaining() || part.remaining() > rest.remaining()) throw Protocol.malformed("listing");
                 rest.put(part);

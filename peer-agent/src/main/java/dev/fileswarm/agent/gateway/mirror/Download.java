@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.gateway.cache.IncomingFile;
+import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
 import dev.fileswarm.agent.service.AgentException;
@@ -35,7 +36,7 @@ final class Download implements PartialFile.Storage {
             @Nullable ScopedContent content) {}
 
     private final IncomingFile file;
-    private final long totalBytes;
+    private final HubFile listed;
     private final LongSupplier discardedAt;
     private volatile Obstacle note = Obstacle.NONE;
 
@@ -45,9 +46,9 @@ final class Download implements PartialFile.Storage {
     @GuardedBy("this")
     private @Nullable MirrorException failure;
 
-    Download(IncomingFile file, long totalBytes, LongSupplier discardedAt) {
+    Download(IncomingFile file, HubFile listed, LongSupplier discardedAt) {
         this.file = file;
-        this.totalBytes = totalBytes;
+        this.listed = listed;
         this.discardedAt = discardedAt;
     }
 
@@ -69,8 +70,12 @@ final class Download implements PartialFile.Storage {
         return new Part(data.flip(), available, discardedAt.getAsLong(), content);
     }
 
+    HubFile listed() {
+        return listed;
+    }
+
     private long availableBytes() {
-        return Math.min(file.sizeBytes(), totalBytes - 1);
+        return Math.min(file.sizeBytes(), listed.size() - 1);
     }
 
     /** The obstacle since the last bytes arrived. */
@@ -114,7 +119,7 @@ final class Download implements PartialFile.Storage {
     }
 
     /** Turns the verified file into content. Readers learn of that after the source. */
-    synchronized void complete(Downloads.Source source) throws AgentException, IOException {
+    synchronized void complete(Downloads.Source source) throws AgentException, IOException, InterruptedException {
         ContentId id = file.commit();
         source.stored(id);
         content = ScopedContent.ofPublic(id);

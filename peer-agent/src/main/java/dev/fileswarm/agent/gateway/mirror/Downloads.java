@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The running downloads, at most one for each file. A download goes on when its readers leave. Thread-safe. */
 final class Downloads implements AutoCloseable {
-    private static final int MAX_RUNNING = 64;
+    /** In each lane. */
+    static final int MAX_RUNNING = 64;
+
+    /** The size up to which a file in Git LFS, such as a tokenizer, counts as small. */
+    private static final long SMALL_BYTES = 64 << 20;
 
     /** Long enough for a gateway's next query to see the failure. */
     private static final Duration FAILURE_LIFETIME = Duration.ofSeconds(1);
@@ -34,7 +38,19 @@ final class Downloads implements AutoCloseable {
         void fill(PartialFile copy, Consumer<Obstacle> notes) throws AgentException, IOException, InterruptedException;
 
         /** Called once the file is in the cache. */
-        void stored(ContentId content) throws AgentException, IOException;
+        void stored(ContentId content) throws AgentException, IOException, InterruptedException;
+    }
+
+    /** Downloads compete only within a lane, so that weights never keep a configuration waiting. */
+    private enum Lane {
+        GIT,
+        SMALL,
+        LARGE;
+
+        static Lane of(HubFile file) {
+            if (file.size() > SMALL_BYTES) return LARGE;
+            return file.isLfs() ? SMALL : GIT;
+        }
     }
 
     private record Failure(MirrorException cause, long expiryNanos) {}
@@ -68,10 +84,10 @@ final class Downloads implements AutoCloseable {
         failures.values().removeIf(failure -> failure.expiryNanos() - System.nanoTime() <= 0);
         Failure recent = failures.get(name);
         if (recent != null) throw recent.cause();
-        if (running.containsKey(name) || running.size() == MAX_RUNNING) return find(name);
+        if (running.containsKey(name) || isBusy(file) || crowdsOutSmallFiles(file)) return find(name);
         IncomingFile target = incoming.open(name, file.size()).orElse(null);
         if (target == null) return Optional.empty();
-        Download download = new Download(target, file.size(), () -> incoming.discardedAtMillis(name));
+        Download download = new Download(target, file, () -> incoming.discardedAtMillis(name));
         running.put(name, download);
         threads.execute(() -> {
             MirrorException failure = null;
@@ -86,6 +102,26 @@ final class Downloads implements AutoCloseable {
             }
         });
         return Optional.of(download);
+    }
+
+    /** Whether the file's lane is full. */
+    synchronized boolean isBusy(HubFile file) {
+        return running.values().stream()
+                        .filter(download -> Lane.of(download.listed()) == Lane.of(file))
+                        .count()
+                >= MAX_RUNNING;
+    }
+
+    /** Several large downloads must not reserve the whole cache. */
+    private synchronized boolean crowdsOutSmallFiles(HubFile file) {
+        long spareBytes = Math.min(SMALL_BYTES, incoming.capacityBytes() / 32);
+        long reservedBytes = running.values().stream()
+                .mapToLong(download -> download.listed().size())
+                .filter(size -> size > spareBytes)
+                .sum();
+        return file.size() > spareBytes
+                && reservedBytes > 0
+                && reservedBytes + file.size() > incoming.capacityBytes() - spareBytes;
     }
 
     private synchronized void ended(String name, @Nullable MirrorException failure) {

@@ -46,7 +46,7 @@ final class HubCommits implements AutoCloseable {
     Resolved resolve(HubSource source) throws AgentException, IOException, InterruptedException {
         MirroredCommit commit = held(source.repository(), revisions.get(source)).orElse(null);
         if (commit == null) { // evicted since the lookup
-            revisions.forget(source);
+            revisions.remove(source);
             commit = held(source.repository(), revisions.get(source))
                     .orElseThrow(() -> new MirrorException(
                             MirrorException.Reason.UNAVAILABLE,

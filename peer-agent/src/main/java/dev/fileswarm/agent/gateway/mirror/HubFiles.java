@@ -28,6 +28,7 @@ final class HubFiles implements AutoCloseable {
 
     private final HubClient hub;
     private final PublicAccess access;
+    private final FileHeaders headers;
     private final OwnRecords records;
     private final ContentReader reader;
     private final Downloads downloads;
@@ -36,6 +37,7 @@ final class HubFiles implements AutoCloseable {
     HubFiles(HubClient hub, OwnRecords records, ContentReader reader, Downloads downloads, TrackerClient tracker) {
         this.hub = hub;
         this.access = new PublicAccess(hub);
+        this.headers = new FileHeaders(hub, access);
         this.records = records;
         this.reader = reader;
         this.downloads = downloads;
@@ -63,6 +65,10 @@ final class HubFiles implements AutoCloseable {
     }
 
     Answer read(CommitFile file, long offset, int length) throws AgentException, IOException, InterruptedException {
+        if (file.headerOnly()
+                && FileHeaders.covers(file, offset)
+                && downloads.find(file.name()).isEmpty()
+                && !isHeld(file)) return readHeader(file, offset, length);
         Download download = downloadUnlessHeld(file).orElse(null);
         if (download != null) {
             Download.Part part = download.await(offset, length, READ_WAIT);
@@ -79,20 +85,39 @@ final class HubFiles implements AutoCloseable {
                 new Status(null, Obstacle.NONE, List.of(record), file.sizeBytes(), discardedAt(file)), data.flip());
     }
 
+    private Answer readHeader(CommitFile file, long offset, int length) throws MirrorException, InterruptedException {
+        try {
+            return new Answer(
+                    new Status(null, Obstacle.NONE, List.of(), 0, discardedAt(file)),
+                    headers.read(file, offset, length));
+        } catch (MirrorException e) {
+            if (e.reason() != Reason.PENDING) throw e;
+            return new Answer(new Status(null, e.obstacle(), List.of(), 0, discardedAt(file)));
+        }
+    }
+
+    private boolean isHeld(CommitFile file) throws MirrorException, IOException {
+        if (downloads.isUnfinished(file.name())) return false;
+        Optional<MirrorRecord> record = records.find(file.subject());
+        return record.isPresent() && reader.holds(file.contentOf(record.get()));
+    }
+
     /** A download writes its record before it ends, so in this order a file is never missed. */
     private synchronized Optional<Download> downloadUnlessHeld(CommitFile file)
             throws AgentException, IOException, InterruptedException {
         Optional<Download> running = downloads.find(file.name());
         if (running.isPresent()) return running;
-        if (!downloads.isUnfinished(file.name())) {
-            Optional<MirrorRecord> record = records.find(file.subject());
-            if (record.isPresent() && reader.holds(file.contentOf(record.get()))) return Optional.empty();
-        }
+        if (isHeld(file)) return Optional.empty();
         return Optional.of(
                 downloads.start(file.name(), file.file(), new FromHub(file)).orElseThrow(() -> noRoom(file)));
     }
 
     private MirrorException noRoom(CommitFile file) {
+        if (downloads.isBusy(file.file())) {
+            return new MirrorException(
+                    Reason.UNAVAILABLE,
+                    Downloads.MAX_RUNNING + " downloads are running already; repeat the request when one has ended");
+        }
         String capacity = PlainFiles.size(reader.incoming().capacityBytes());
         if (reader.incoming().canEverHold(file.sizeBytes())) {
             return new MirrorException(
@@ -112,6 +137,7 @@ final class HubFiles implements AutoCloseable {
 
     @Override
     public void close() {
+        headers.close();
         access.close();
     }
 
@@ -130,7 +156,8 @@ final class HubFiles implements AutoCloseable {
         }
 
         @Override
-        public void stored(ContentId content) throws AgentException, IOException {
+        public void stored(ContentId content) throws AgentException, IOException, InterruptedException {
+            if (headers.contradicts(file, content, reader)) reader.incoming().abandon(file.name());
             records.put(file.subject(), content.toString(), file.file().path(), discardedAt(file));
             file.commit().seed();
         }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -96,11 +97,14 @@ final class Lookups<K, V> implements AutoCloseable {
         return Objects.requireNonNull(entry.value);
     }
 
-    /** Drops an answer that has become useless. */
-    synchronized void forget(K key) throws MirrorException {
-        Entry<V> entry = entryOf(key);
-        entry.value = null;
-        entry.expiry = Instant.MIN;
+    /** Drops an answer, and returns it. A running lookup goes on. */
+    synchronized Optional<V> remove(K key) {
+        Entry<V> entry = entries.get(key);
+        if (entry == null) return Optional.empty();
+        Optional<V> answer = Optional.ofNullable(entry.value);
+        if (entry.isRunning) entry.value = null;
+        else entries.remove(key);
+        return answer;
     }
 
     @GuardedBy("this")

@@ -75,11 +75,12 @@ final class Mirror implements MirrorCalls.Handler, AutoCloseable {
     private static CommitFile fileOf(MirroredCommit commit, Query query)
             throws AgentException, IOException, InterruptedException {
         return CommitFile.of(
-                commit,
-                commit.listing()
-                        .file(query.path())
-                        .filter(file -> query.offset() < file.size())
-                        .orElseThrow(() -> Protocol.malformed("path or offset")));
+                        commit,
+                        commit.listing()
+                                .file(query.path())
+                                .filter(file -> query.offset() < file.size())
+                                .orElseThrow(() -> Protocol.malformed("path or offset")))
+                .withHeaderOnly(query.headerOnly());
     }
 
     @Override

@@ -63,15 +63,16 @@ final class MirrorCopy {
             int length = (int) Math.min(Protocol.MAX_READ_BYTES, end - offset);
             // A read of bytes that the mirror lacks may come back short, so it is sent alone.
             if (offset + length > location.availableBytes() && !open.isEmpty()) return;
-            open.add(new Read(send(offset, length), length));
+            open.add(new Read(send(file, offset, length), length));
             offset += length;
         }
     }
 
-    private MirrorLink.Pending send(long offset, int length) throws MirrorException, InterruptedException {
+    private MirrorLink.Pending send(CommitFile wanted, long offset, int length)
+            throws MirrorException, InterruptedException {
         return location.mirror()
                 .send(
-                        file.query(Protocol.Operation.READ, offset, length),
+                        wanted.query(Protocol.Operation.READ, offset, length),
                         reader.timeouts().stall());
     }
 
@@ -92,7 +93,8 @@ final class MirrorCopy {
         } catch (AgentException e) {
             // The listed holders do not deliver. A read makes the mirror download the file again, for the client's next
             // try.
-            if (e.is(ErrorCode.NO_SOURCE)) send(0, 0).await();
+            if (e.is(ErrorCode.NO_SOURCE))
+                send(file.withHeaderOnly(false), 0, 0).await();
             throw e;
         }
     }

@@ -25,20 +25,28 @@ public final class MirroredFile {
     private final Records records;
     private final ContentReader reader;
     private final Downloads downloads;
+    private final ClientCopies copies;
 
-    /** Read first, so that every later discard ends this request. */
-    private final long discardedHereAt;
+    /** Read before the response begins, so that every later discard ends this request. */
+    private long discardedHereAt;
 
     private final @Nullable MirrorRecord stored;
     private @Nullable Location location;
 
-    MirroredFile(CommitFile file, TrustedMirrors mirrors, Records records, ContentReader reader, Downloads downloads)
+    MirroredFile(
+            CommitFile file,
+            TrustedMirrors mirrors,
+            Records records,
+            ContentReader reader,
+            Downloads downloads,
+            ClientCopies copies)
             throws IOException {
         this.file = file;
         this.mirrors = mirrors;
         this.records = records;
         this.reader = reader;
         this.downloads = downloads;
+        this.copies = copies;
         this.discardedHereAt = reader.incoming().discardedAtMillis(file.name());
         this.stored = storedRecord();
     }
@@ -53,15 +61,26 @@ public final class MirroredFile {
 
     /** Finds the bytes before a response begins, which may start a download from the hub. A HEAD request does without. */
     public void locate() throws AgentException, IOException, InterruptedException {
-        if (file.sizeBytes() > 0 && heldContent().isEmpty()) location = Location.find(file, mirrors, records);
+        if (file.sizeBytes() == 0 || heldContent().isPresent()) return;
+        location = Location.find(file, mirrors, records);
+        copies.located(file.name(), location.mirror().name());
+        discardedHereAt = reader.incoming().discardedAtMillis(file.name());
     }
 
     /** False while a client may have the first bytes of a download that was discarded. */
     public boolean isResumable() {
+        return discardedAt() < System.currentTimeMillis() - IncomingFiles.DISCARD_MEMORY.toMillis();
+    }
+
+    /** Whether a range of a file that is not resumable cannot be added to discarded bytes. Call it once for a request. */
+    public boolean admits(String client, long start, long end) throws InterruptedException {
+        return (start > 0 && file.headerOnly()) || copies.extend(client, file.name(), discardedAt(), start, end);
+    }
+
+    private long discardedAt() {
         long atMirror =
                 Math.max(location == null ? 0 : location.discardedAt(), stored == null ? 0 : stored.discardedAt());
-        return Math.max(discardedHereAt, atMirror)
-                < System.currentTimeMillis() - IncomingFiles.DISCARD_MEMORY.toMillis();
+        return Math.max(discardedHereAt, atMirror);
     }
 
     /** Passes a range to the sink. The file's last byte is passed only if all of its bytes match the hub's hash. */
@@ -92,18 +111,19 @@ public final class MirroredFile {
     private void fetch(Location from, long start, long end, ContentReader.Sink sink)
             throws AgentException, IOException, InterruptedException {
         MirrorCopy direct = new MirrorCopy(file, from, records, reader, _ -> {});
-        if (from.mirror() instanceof MirrorLink.Own
+        if (file.headerOnly()
+                || from.mirror() instanceof MirrorLink.Own
                 || (from.contentFrom(0).isPresent() && !downloads.isUnfinished(file.name()))) {
             direct.copy(start, end, sink);
             return;
         }
         Optional<Download> download = downloads.start(file.name(), file.file(), new FromMirror(from));
         if (download.isPresent()) follow(download.get(), start, end, sink);
-        else passThrough(direct, start, end, sink);
+        else passThrough(from, direct, start, end, sink);
     }
 
-    /** Without room in the cache, only the mirror can verify the bytes. If it disappears, nothing will. */
-    private void passThrough(MirrorCopy direct, long start, long end, ContentReader.Sink sink)
+    /** Without room in the cache, only the mirror can verify the bytes. */
+    private void passThrough(Location from, MirrorCopy direct, long start, long end, ContentReader.Sink sink)
             throws AgentException, IOException, InterruptedException {
         if (reader.incoming().isInterrupted(file.name())) {
             reader.incoming().abandon(file.name());
@@ -112,7 +132,9 @@ public final class MirroredFile {
         try {
             direct.copy(start, end, sink);
         } catch (MirrorException e) {
-            if (e.reason() == Reason.MIRROR_OFFLINE || e.reason() == Reason.RESTARTED || e.reason() == Reason.MISMATCH)
+            if (e.reason() == Reason.MIRROR_OFFLINE && from.content() == null)
+                copies.lost(file.name(), from.mirror().name());
+            if (e.reason() == Reason.RESTARTED || e.reason() == Reason.MISMATCH)
                 reader.incoming().abandon(file.name());
             throw e;
         }

@@ -30,6 +30,7 @@ public final class Mirrors implements AutoCloseable {
     private final Records records;
     private final OwnRecords ownRecords;
     private final Downloads downloads;
+    private final ClientCopies copies;
     private final @Nullable Mirror own;
     private final TrustedMirrors trusted;
     private final Commits commits;
@@ -49,6 +50,7 @@ public final class Mirrors implements AutoCloseable {
         this.records = new Records(folder, agent.signatures(), client);
         this.ownRecords = new OwnRecords(agent.self(), records, agent.signatures(), client);
         this.downloads = new Downloads(agent.reader().incoming());
+        this.copies = new ClientCopies(agent.reader().incoming());
         this.own = options.patterns().isEmpty() ? null : newMirror(options);
         this.trusted = new TrustedMirrors(trusted, agent, own, records);
         this.commits = new Commits(this.trusted, records, agent.reader(), listings);
@@ -80,8 +82,16 @@ public final class Mirrors implements AutoCloseable {
         return listings;
     }
 
-    public MirroredFile open(MirroredCommit commit, HubFile file) throws IOException {
-        return new MirroredFile(CommitFile.of(commit, file), trusted, records, agent.reader(), downloads);
+    /** Opens a file of which a client wants the bytes from {@code start} to before {@code end}. */
+    public MirroredFile open(MirroredCommit commit, HubFile listed, long start, long end) throws IOException {
+        CommitFile file = CommitFile.of(commit, listed);
+        return new MirroredFile(
+                file.withHeaderOnly(FileHeaders.isHeader(file, start, end)),
+                trusted,
+                records,
+                agent.reader(),
+                downloads,
+                copies);
     }
 
     @Override

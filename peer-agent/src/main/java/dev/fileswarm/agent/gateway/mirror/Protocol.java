@@ -36,8 +36,8 @@ final class Protocol {
         READ
     }
 
-    /** The source is {@code hf://[datasets/]ID[@REVISION]}. */
-    record Query(Operation operation, String source, String path, long offset, int length) {
+    /** The source is {@code hf://[datasets/]ID[@REVISION]}. With {@code headerOnly}, the mirror need not start a download. */
+    record Query(Operation operation, String source, String path, long offset, int length, boolean headerOnly) {
         Query {
             Stream.of(operation, source, path).forEach(Objects::requireNonNull);
             if (offset < 0 || length < 0 || length > MAX_READ_BYTES)

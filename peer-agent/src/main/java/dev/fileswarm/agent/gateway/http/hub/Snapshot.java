@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.http.hub;
 
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.gateway.http.ByteRange;
 import dev.fileswarm.agent.gateway.http.Exchange;
 import dev.fileswarm.agent.gateway.http.OpenTree;
 import dev.fileswarm.agent.gateway.http.ServedFile;
@@ -108,9 +109,16 @@ sealed interface Snapshot extends AutoCloseable {
                 throws AgentException, IOException, InterruptedException {
             exchange.setHeader(COMMIT_HEADER, sha());
             HubFile listed = commit.listing().file(request.path()).orElseThrow(() -> missingEntry(request));
-            MirroredFile file = mirrors.open(commit, listed);
+            ByteRange range = ByteRange.of(exchange, listed.size());
+            MirroredFile file = mirrors.open(commit, listed, range.start(), range.end());
             if (!exchange.isHead()) file.locate();
-            new ServedFile(TreePaths.name(listed.path()), listed.oid(), listed.size(), modified, file.isResumable())
+            // A client that resumes with an open range is sent the whole file.
+            boolean isPart = !exchange.isHead()
+                    && range.end() - range.start() < listed.size()
+                    && !exchange.header("Range").orElse("").endsWith("-");
+            boolean hasRanges =
+                    file.isResumable() || (isPart && file.admits(exchange.client(), range.start(), range.end()));
+            new ServedFile(TreePaths.name(listed.path()), listed.oid(), listed.size(), modified, hasRanges)
                     .send(exchange, file::copy);
         }
 
