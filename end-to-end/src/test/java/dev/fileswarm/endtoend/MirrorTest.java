@@ -262,13 +262,14 @@ class MirrorTest {
 
     @Test
     void nothing_more_is_fetched_of_a_repository_that_became_gated_or_private() throws Exception {
+        Gateway caching = new Gateway(home("mi-refused"), "--trust=mi-anna");
         for (String field : List.of("gated", "private")) {
             StandInHub.Repository repository = hub.add("org/now-" + field, MODEL);
             String file = "/org/now-" + field + "/resolve/" + COMMIT + "/model.bin";
-            assertThat(ben.head(file).statusCode()).isEqualTo(200);
+            assertThat(caching.head(file).statusCode()).isEqualTo(200);
             repository.info.put(field, true);
 
-            for (Gateway gateway : List.of(ben, anna, tiny)) {
+            for (Gateway gateway : List.of(caching, anna, tiny)) {
                 assertThat(List.of(
                                 gateway.get(file, "Range", "bytes=0-7").statusCode(),
                                 gateway.get(file).statusCode()))
