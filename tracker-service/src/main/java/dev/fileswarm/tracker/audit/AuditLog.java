@@ -32,7 +32,7 @@ import org.springframework.stereotype.Service;
 
 /**
  * Writes audit entries to the store and to the tracker's log. The store keeps the newest entries of each action, so a flood
- * of pushes cannot displace a ban. Thread-safe.
+ * of pushes cannot displace a ban. Those of operators are counted apart, so no member can displace them. Thread-safe.
  */
 @Service
 public class AuditLog implements StoreIndexes {
@@ -43,6 +43,7 @@ public class AuditLog implements StoreIndexes {
     private static final int MAX_TEXT_LENGTH = 500;
     private static final long TRIM_EVERY_MILLIS = 60_000;
     private static final String AFTER_ALL_IDS = "~";
+    private static final String OPERATOR = "(operator)";
 
     private final MongoOperations mongo;
     private final RequestOrigin origin;
@@ -68,7 +69,7 @@ public class AuditLog implements StoreIndexes {
     /** Records a change that the current request has made. The texts must hold no secret. */
     public void record(AuditAction action, String subject, @Nullable String detail) {
         Caller caller = origin.caller();
-        String actor = caller.peer().map(PeerName::text).orElse(caller.operator() ? "(operator)" : "(tracker)");
+        String actor = caller.peer().map(PeerName::text).orElse(caller.operator() ? OPERATOR : "(tracker)");
         recordAs(actor, action, subject, detail);
     }
 
@@ -123,19 +124,26 @@ public class AuditLog implements StoreIndexes {
     synchronized void trim() {
         try {
             for (AuditAction action : AuditAction.values()) {
-                if (untrimmed.remove(action)) trim(action);
+                if (!untrimmed.remove(action)) continue;
+                trim(action, where("actor").is(OPERATOR));
+                trim(action, where("actor").ne(OPERATOR));
             }
         } catch (RuntimeException e) {
             LOG.debug("Could not trim the audit log; the next entry causes another attempt", e);
         }
     }
 
-    private void trim(AuditAction action) {
+    private void trim(AuditAction action, Criteria actors) {
         long kept = Math.min(limits.most(Quota.AUDIT_ENTRIES_PER_ACTION), Integer.MAX_VALUE);
-        Query newestSurplus =
-                newestFirst(where("action").is(action.text())).skip(kept).limit(1);
+        Query newestSurplus = newestFirst(where("action").is(action.text()))
+                .addCriteria(actors)
+                .skip(kept)
+                .limit(1);
         for (AuditEntry entry : mongo.find(newestSurplus, AuditEntry.class)) {
-            mongo.remove(Query.query(where("action").is(action.text()).and("id").lte(entry.id())), AuditEntry.class);
+            mongo.remove(
+                    Query.query(where("action").is(action.text()).and("id").lte(entry.id()))
+                            .addCriteria(actors),
+                    AuditEntry.class);
         }
     }
 

@@ -70,6 +70,21 @@ class AuditLogTest {
     }
 
     @Test
+    void members_cannot_displace_the_entries_of_operators() {
+        TestPeer owner = TestPeer.registered(tracker.api(), "busy");
+        String readers = "/api/v1/artifacts/busy/model/readers/@";
+        for (int i = 1; i <= 6; i++) operator.put(readers + "operator" + i).is(200);
+        for (int i = 1; i <= 8; i++) owner.api().put(readers + "own" + i).is(200);
+
+        tracker.bean(AuditLog.class).trim();
+
+        assertThat(values("action=readers", "actor"))
+                .hasSize(10)
+                .filteredOn("(operator)"::equals)
+                .hasSize(5);
+    }
+
+    @Test
     void text_cannot_forge_a_line() {
         tracker.bean(AuditLog.class).record(AuditAction.TAG, "ben/site", "a\nban \u001b[2J");
 
