@@ -4,6 +4,7 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.tracker.peer.ArtifactRoles;
 import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.peer.NameRole;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import java.util.List;
 import org.springframework.data.mongodb.core.MongoOperations;
@@ -12,7 +13,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds a member's roles in the store. Only operators and name takeovers ask, so writers have no index. */
 @Component
-class StoredRoles implements ArtifactRoles {
+class StoredRoles implements ArtifactRoles, NameRole {
     private final ArtifactStore artifacts;
     private final MongoOperations mongo;
 
@@ -37,5 +38,20 @@ class StoredRoles implements ArtifactRoles {
                 .map(list -> ArtifactId.ofKey(list.id()).toString())
                 .sorted()
                 .toList();
+    }
+
+    /** An owner's lists count too: they precede the first version, and outlive the last. */
+    @Override
+    public boolean isHeldBy(PeerInfo member) {
+        Query owned = Query.query(where("member").is(Membership.of(member).text()));
+        return !ownedBy(member).isEmpty()
+                || mongo.exists(owned, ReadersDocument.class)
+                || mongo.exists(owned, WritersDocument.class)
+                || !writtenBy(member).isEmpty();
+    }
+
+    @Override
+    public String description() {
+        return "owns or writes artifacts";
     }
 }

@@ -3,7 +3,9 @@ package dev.fileswarm.tracker.mirror;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.tracker.peer.Membership;
+import dev.fileswarm.tracker.peer.NameRole;
 import dev.fileswarm.tracker.peer.PeerEvent;
+import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.StoreIndexes;
@@ -23,7 +25,7 @@ import org.springframework.stereotype.Component;
 
 /** The newest record of each mirror about each subject. */
 @Component
-class MirrorRecordStore implements StoreIndexes {
+class MirrorRecordStore implements StoreIndexes, NameRole {
     private static final String COLLECTION = "mirrorRecords";
 
     private final MongoOperations mongo;
@@ -115,6 +117,17 @@ class MirrorRecordStore implements StoreIndexes {
         if (filter.mirror() != null)
             criteria = criteria.and("mirror").is(filter.mirror().key());
         return mongo.find(Query.query(criteria).with(Sort.by("_id")).limit(limit), Stored.class);
+    }
+
+    /** Gateways may still trust a former mirror. */
+    @Override
+    public boolean isHeldBy(PeerInfo member) {
+        return mongo.exists(Query.query(where("member").is(Membership.of(member).text())), Stored.class);
+    }
+
+    @Override
+    public String description() {
+        return "is or was a mirror";
     }
 
     private static String idOf(String kind, String repository, String name, PeerName mirror) {

@@ -5,6 +5,7 @@ import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.stereotype.Component;
 
@@ -12,12 +13,12 @@ import org.springframework.stereotype.Component;
 @NullMarked
 @Component
 class NameReuse {
-    private final ArtifactRoles roles;
+    private final List<NameRole> roles;
     private final OutageGrace grace;
     private final Removal removal;
     private final Clock clock;
 
-    NameReuse(ArtifactRoles roles, OutageGrace grace, Removal removal, Clock clock) {
+    NameReuse(List<NameRole> roles, OutageGrace grace, Removal removal, Clock clock) {
         this.roles = roles;
         this.grace = grace;
         this.removal = removal;
@@ -28,8 +29,9 @@ class NameReuse {
     void release(PeerDocument holder, Invitation invitation) {
         Instant now = clock.instant();
         PeerInfo member = holder.info(now);
-        if (!roles.ownedBy(member).isEmpty() || !roles.writtenBy(member).isEmpty()) {
-            throw refusal(holder, "owns or writes artifacts. Restore its key (join with --key FILE)");
+        for (NameRole role : roles) {
+            if (role.isHeldBy(member))
+                throw refusal(holder, role.description() + ". Restore its key (join with --key FILE)");
         }
         if (holder.enrollment() == null
                 || !invitation.id().equals(holder.enrollment().invitation())) {

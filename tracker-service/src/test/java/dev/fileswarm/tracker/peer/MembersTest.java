@@ -146,6 +146,50 @@ class MembersTest {
     }
 
     @Test
+    void a_mirror_and_an_owner_without_versions_keep_their_names() {
+        TestInvitation reusable = TestInvitation.create(tracker, "uses", 0, "reusableNames", true);
+        reusable.join("has-readers")
+                .api()
+                .put(TestVersion.path("has-readers", "site") + "/readers/@gpu")
+                .is(200);
+        TestPeer owner = reusable.join("has-writers");
+        owner.api()
+                .send(
+                        "PUT",
+                        TestVersion.path("has-writers", "site") + "/writers",
+                        TestWriters.request(owner, owner, "site", 1, List.of()))
+                .is(200);
+        TestPeer mirror = reusable.join("hub-cache");
+        Object patterns = body(
+                "kind",
+                "patterns",
+                "repository",
+                "*",
+                "name",
+                "*",
+                "value",
+                "hf://*",
+                "path",
+                "",
+                "discardedAt",
+                0,
+                "time",
+                1,
+                "key",
+                mirror.key(),
+                "signature",
+                "A".repeat(86));
+        mirror.api()
+                .post("/api/v1/mirror-records", body("items", List.of(patterns)))
+                .is(204);
+        letLeasesEnd();
+
+        assertNotReusable(reusable, "hub-cache", "mirror");
+        assertNotReusable(reusable, "has-readers", "artifacts");
+        assertNotReusable(reusable, "has-writers", "artifacts");
+    }
+
+    @Test
     void an_ephemeral_member_vanishes_with_its_subscriptions_when_it_signs_out() {
         TestPeer pod = TestInvitation.create(tracker, "ephemeral", true).join("p".repeat(32));
         TestRollout.subscribe(pod, "ann/site:latest").is(204);
