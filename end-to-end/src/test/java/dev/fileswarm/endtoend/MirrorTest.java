@@ -399,6 +399,40 @@ class MirrorTest {
                 .collect(Collectors.toMap(i -> i + ".safetensors", i -> Arrays.copyOf(start, start.length + i)));
     }
 
+    @Test
+    void a_fingerprint_decides_before_the_first_contact_and_mistakes_are_reported() throws Exception {
+        hub.add("org/pinned", Map.of("model.bin", bytes("mirrored")));
+        hub.add("else/imported", Map.of("model.bin", bytes("imported")));
+        Fileswarm mirror = hub.usedBy(network.home("mi-anna"));
+        mirror.run("import", "hf://else/imported").expect(0);
+        String right = "--trust=mi-anna="
+                + JSON.readTree(mirror.run("fingerprint", "--json").out())
+                        .path("fingerprint")
+                        .asString();
+        String wrong = "--trust=mi-anna=" + "0".repeat(32);
+        Fileswarm home = home("mi-careful");
+        assertThat(home.run("gateway", "--trust=mi-anna=").expect(2).err()).contains("invalid fingerprint");
+        assertThat(home.run("gateway", right, wrong).expect(2).err()).contains("two fingerprints");
+
+        // The last round has a pin, records and cached files from the one before.
+        for (String trust : List.of(wrong, right, wrong)) {
+            Gateway gateway = new Gateway(home, trust, "--trust=mi-typo");
+            gateway.agent.await("trusts mi-typo, but no machine");
+            if (trust.equals(right)) {
+                assertThat(gateway.text(weights("org/pinned"))).isEqualTo("mirrored");
+                assertThat(gateway.text(weights("else/imported"))).isEqualTo("imported");
+            } else {
+                assertThat(home.run("gateway", "--port=0", trust, "--trust=mi-typo")
+                                .expect(0)
+                                .err())
+                        .contains("does not have the fingerprint");
+                gateway.awaitFailure(502, "does not have the fingerprint", weights("org/pinned"));
+                gateway.awaitFailure(502, "does not have the fingerprint", weights("else/imported"));
+            }
+            gateway.agent.stop();
+        }
+    }
+
     private Fileswarm home(String name) {
         Fileswarm home = hub.usedBy(network.home(name));
         home.run("register", name).expect(0);

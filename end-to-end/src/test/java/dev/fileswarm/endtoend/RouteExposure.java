@@ -11,7 +11,7 @@ enum RouteExposure {
 
     /** Its path names an artifact, and it is refused in the same way whether that exists or not. */
     CHANGES_ONE(
-            "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader retryRollout promoteRollout reportArchive"),
+            "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader confirmReaders retryRollout promoteRollout reportArchive"),
 
     /** Names the artifact to readers only. */
     LISTS("listArtifacts listRollouts listSubscriptions listAssignments"),

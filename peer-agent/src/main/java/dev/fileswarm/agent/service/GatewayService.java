@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public interface GatewayService {
             List<String> tlsFiles,
             @Nullable String url,
             List<String> trusted,
+            Map<String, String> fingerprints,
             List<String> privateArtifacts,
             MirrorOptions mirror) {}
 
@@ -34,12 +36,27 @@ public interface GatewayService {
      */
     record Address(String url, int port, Path tokenFile) {}
 
+    /** A trusted name that no machine has, or whose machine has another fingerprint. */
+    record TrustProblem(String name, boolean registered) {
+        public Advice warning() {
+            Advice trusts = Advice.of("the gateway trusts " + name + ", but ");
+            return registered
+                    ? trusts.and("its key does not have the fingerprint that you gave; compare: ")
+                            .command("fingerprint " + name)
+                    : trusts.and("no machine has that name, and any machine could take it; check it: ")
+                            .command("who");
+        }
+    }
+
     /**
      * Starts the gateway unless it runs with these options. It stops with the agent.
      *
      * @throws AgentException with {@code HOME_IN_USE} if it runs with other options, or the agent ends with a command
      */
     Address ensureRunning(Options options) throws AgentException, IOException;
+
+    /** The trusted machines that do not exist or have another fingerprint. Empty without a gateway or a tracker. */
+    List<TrustProblem> checkTrust() throws AgentException, IOException;
 
     /**
      * Signs a link to one offered file or one version of an artifact.

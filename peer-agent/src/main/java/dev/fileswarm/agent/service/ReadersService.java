@@ -38,4 +38,7 @@ public interface ReadersService {
     Change add(String artifact, String reader) throws AgentException, IOException;
 
     Change remove(String artifact, String reader) throws AgentException, IOException;
+
+    /** Accepts the current readers after the tracker has lost changes, so that pushes work again. Also restores the owner's list of writers. */
+    ReaderList confirm(String artifact) throws AgentException, IOException;
 }

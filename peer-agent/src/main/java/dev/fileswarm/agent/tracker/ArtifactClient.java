@@ -247,6 +247,10 @@ public final class ArtifactClient {
         return readerList("DELETE", path(owner, name) + "/readers/" + Query.segment(reader), null);
     }
 
+    public ReaderList confirmReaders(PeerName owner, ArtifactName name) throws TrackerException {
+        return readerList("POST", path(owner, name) + "/reader-confirmations", null);
+    }
+
     private ReaderList readerList(String method, String path, @Nullable Object body) throws TrackerException {
         return Answers.read(tracker.send(method, new Query(path), body), Json.type(ReaderList.class));
     }

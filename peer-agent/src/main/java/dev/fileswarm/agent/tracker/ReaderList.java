@@ -10,9 +10,19 @@ import org.jspecify.annotations.Nullable;
  * The readers of a private artifact, besides its owner and writers.
  *
  * @param salt what its versions carry in the attribute {@code private}
+ * @param epoch increases when a member loses access
+ * @param earlierEpochs the last epochs before it, newest first
+ * @param confirmedEpoch the epoch that the owner's last confirmation started
  */
 @NullMarked
-public record ReaderList(String owner, String name, List<Reader> readers, String salt) {
+public record ReaderList(
+        String owner,
+        String name,
+        List<Reader> readers,
+        String salt,
+        long epoch,
+        @Nullable List<Long> earlierEpochs,
+        @Nullable Long confirmedEpoch) {
     /**
      * A machine, or a group after {@code @}.
      *
@@ -30,9 +40,22 @@ public record ReaderList(String owner, String name, List<Reader> readers, String
         Required.field("name", name);
         Required.field("readers", readers);
         Required.field("salt", salt);
+        if (earlierEpochs != null) earlierEpochs.forEach(earlier -> Required.field("earlierEpochs", earlier));
     }
 
     public Scope scope() {
         return Scope.ofVersion(owner, name, Map.of(Scope.ATTRIBUTE, salt));
+    }
+
+    /** Whether this list is known not to descend from that epoch. */
+    public boolean lacks(long seenEpoch) {
+        if (seenEpoch >= epoch) return seenEpoch > epoch;
+        return earlierEpochs != null
+                && !earlierEpochs.contains(seenEpoch)
+                && earlierEpochs.stream().anyMatch(earlier -> earlier < seenEpoch);
+    }
+
+    public boolean isConfirmedAfter(long seenEpoch) {
+        return confirmedEpoch != null && confirmedEpoch > seenEpoch;
     }
 }

@@ -11,6 +11,9 @@ public enum TrackerFeature {
     ARCHIVES("archives"),
     /** Artifacts can have readers. */
     READERS("readers"),
+
+    /** The owner can confirm the readers for all publishers. */
+    CONFIRM_READERS("confirm-readers"),
     /** Registering and signing in take the agent's version. */
     AGENT_VERSION("agent-version"),
     /** Agents report their connectivity, and closed ones are told which machines to connect to. */

@@ -78,6 +78,19 @@ class Readers {
         return edit(owner, id, listed -> without(listed, name));
     }
 
+    /** Tells publishers that the current access is intended, whatever they have seen before. */
+    ReadersDocument confirm(PeerInfo owner, ArtifactId id) {
+        while (true) {
+            ReadersDocument stored =
+                    store.find(id).filter(list -> list.belongsTo(owner)).orElseThrow(() -> NotFound.readers(id));
+            ReadersDocument confirmed = stored.confirmed(clock.instant());
+            if (!store.replace(stored, confirmed)) continue;
+            audit.record(AuditAction.READERS, id.toString(), "(confirmed)");
+            announce(id);
+            return confirmed;
+        }
+    }
+
     /** Voids all grants for an artifact. The remaining readers fetch new ones. */
     void startEpoch(ArtifactId id) {
         for (Optional<ReadersDocument> read = store.find(id); read.isPresent(); read = store.find(id)) {
@@ -101,10 +114,20 @@ class Readers {
     /** A removed member's credential and grants would otherwise work for up to a day. */
     @EventListener
     void on(PeerEvent.Deregistered event) {
+        startEpochsOf(event.name());
+    }
+
+    /** The epoch lets publishers notice a restore that lifts the ban. */
+    @EventListener
+    void on(PeerEvent.Banned event) {
+        if (peers.find(event.name()).isPresent()) startEpochsOf(event.name());
+    }
+
+    private void startEpochsOf(PeerName name) {
         List<ArtifactId> ids =
                 store.all().stream().map(ReadersDocument::artifactId).toList();
         if (ids.isEmpty()) return;
-        Optional<PeerInfo> member = peers.find(event.name());
+        Optional<PeerInfo> member = peers.find(name);
         Function<ArtifactId, Audience> audiences = access.audiencesOf(ids);
         ids.stream()
                 .filter(id -> member.map(audiences.apply(id)::includes).orElse(true))

@@ -148,6 +148,24 @@ class ReadersController {
     }
 
     @Operation(
+            operationId = "confirmReaders",
+            summary = "Confirm the readers after a restore",
+            description =
+                    "For the owner and operators. Publishers that have seen an epoch which the tracker has lost then push again.")
+    @Fails({
+        ErrorCode.VALIDATION_FAILED,
+        ErrorCode.NOT_ALLOWED,
+        ErrorCode.NO_KEY,
+        ErrorCode.UNKNOWN_PEER,
+        ErrorCode.READERS_NOT_FOUND
+    })
+    @PostMapping("/reader-confirmations")
+    ReadersView confirm(@PathVariable PeerName owner, @PathVariable String name, Caller caller) {
+        ArtifactId id = new ArtifactId(owner, name);
+        return ReadersView.of(id, readers.confirm(ownerForChange(caller, id), id), peers);
+    }
+
+    @Operation(
             operationId = "createGrant",
             summary = "Get a grant to download a private artifact",
             description = "For its readers. A grant names your key, and lasts a day or until the next epoch.")

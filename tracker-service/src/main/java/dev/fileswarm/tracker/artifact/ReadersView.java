@@ -12,6 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 @Schema(name = "Readers", description = "Who may read a private artifact, besides its owner and writers.")
+@JsonInclude(JsonInclude.Include.NON_NULL)
 record ReadersView(
         @Schema(requiredMode = REQUIRED, example = "ann") String owner,
         @Schema(requiredMode = REQUIRED, example = "model") String name,
@@ -21,7 +22,13 @@ record ReadersView(
         String salt,
 
         @Schema(requiredMode = REQUIRED, description = "Increases when a member loses access.")
-        long epoch) {
+        long epoch,
+
+        @Schema(description = "Up to 100 epochs before this one, newest first and without gaps.") @Nullable
+        List<Long> earlierEpochs,
+
+        @Schema(description = "The epoch that the last confirmation started.") @Nullable
+        Long confirmedEpoch) {
 
     @Schema(name = "Reader")
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -52,6 +59,13 @@ record ReadersView(
                                 ? !peers.hasMemberIn(reader.name().substring(1))
                                 : named.stream().noneMatch(reader::admits)))
                 .toList();
-        return new ReadersView(id.owner().text(), id.name(), entries, list.salt(), list.epoch());
+        return new ReadersView(
+                id.owner().text(),
+                id.name(),
+                entries,
+                list.salt(),
+                list.epoch(),
+                list.earlierEpochs(),
+                list.confirmedEpoch());
     }
 }

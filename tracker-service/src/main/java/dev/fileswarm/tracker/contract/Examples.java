@@ -30,6 +30,7 @@ final class Examples {
             "setReaders",
             "addReader",
             "removeReader",
+            "confirmReaders",
             "createGrant",
             "setWriters",
             "getRollout",

@@ -37,6 +37,7 @@ class FeedSource {
                 feed.tell(new FeedEvent.SignedOut(
                         out.name(), out.session() == null ? null : out.session().id()));
             case PeerEvent.GroupsChanged ignored -> {}
+            case PeerEvent.Banned ignored -> {}
             // Nobody is here yet, or any more: coming and going are told besides.
             case PeerEvent.Registered ignored -> {}
             case PeerEvent.Deregistered ignored -> {}

@@ -67,6 +67,7 @@ class Bans implements StoreIndexes {
         tokens.endAll(name);
         presence.tell(new PeerEvent.SignedOut(name, null));
         presence.end(name);
+        presence.tell(new PeerEvent.Banned(name));
     }
 
     /** Of the name, and of all other names that were banned with its key. */

@@ -18,6 +18,7 @@ final class Features {
             "rollout-batches",
             "highest-version",
             "readers",
+            "confirm-readers",
             "dial-back",
             "sites",
             "archives");

@@ -18,6 +18,8 @@ public sealed interface PeerEvent {
     /** The operator has added the peer to a group, or removed it from one. */
     record GroupsChanged(PeerName name) implements PeerEvent {}
 
+    record Banned(PeerName name) implements PeerEvent {}
+
     /** A block was made or lifted: what {@code reader} sees of the peer has changed. */
     record SightChanged(PeerName name, PeerName reader) implements PeerEvent {}
 

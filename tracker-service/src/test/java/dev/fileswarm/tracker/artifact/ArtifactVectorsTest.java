@@ -117,7 +117,9 @@ class ArtifactVectorsTest {
                 vector.get("salt").asString(),
                 1,
                 List.of(),
-                0);
+                0,
+                null,
+                null);
 
         assertThat(readers.scope()).isEqualTo(vector.get("scope").asString());
     }

@@ -88,6 +88,7 @@ class ContractExamplesTest {
             new Step("addReader", "ann", 200),
             new Step("getReaders", "operator", 200),
             new Step("removeReader", "ann", 200),
+            new Step("confirmReaders", "ann", 200),
             new Step("sendMessage", "ben", 201, 201),
             new Step("broadcast", "ben", 201),
             new Step("listMessages", "ann", 200),

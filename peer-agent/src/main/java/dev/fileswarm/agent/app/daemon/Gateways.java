@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.base.model.Fingerprint;
+import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
@@ -31,11 +33,15 @@ import dev.fileswarm.agent.sharing.download.targets.Transfers;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +112,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
     public synchronized Address start(GatewaySettings settings) throws AgentException, IOException {
         if (isRunning()) throw new IllegalStateException("the gateway is already running");
         try {
+            parts.artifacts().requireFingerprints(settings.fingerprints());
             GatewayFolder folder = GatewayFolder.open(agent.storeFolder());
             String token = folder.token();
             Path scratch = folder.emptiedScratch();
@@ -159,6 +166,25 @@ public final class Gateways implements GatewayService, AutoCloseable {
         return (settings.tls() == null ? "http://" : "https://") + host + ":" + port;
     }
 
+    @Override
+    public List<TrustProblem> checkTrust() {
+        Running gateway = running;
+        if (gateway == null) return List.of();
+        List<TrustProblem> problems = new ArrayList<>();
+        for (PeerName name : gateway.settings().trusted()) {
+            String required = gateway.settings().fingerprints().get(name);
+            try {
+                PeerKey key = parts.tracker().peer(name).key();
+                if (required != null && (key == null || !required.equals(Fingerprint.of(key))))
+                    problems.add(new TrustProblem(name.value(), /* registered= */ true));
+            } catch (TrackerException e) {
+                if (!(e instanceof TrackerProblemException problem && problem.isUnknownPeer(name.value()))) break;
+                problems.add(new TrustProblem(name.value(), /* registered= */ false));
+            }
+        }
+        return problems;
+    }
+
     boolean isRunning() {
         return running != null;
     }
@@ -185,5 +211,6 @@ public final class Gateways implements GatewayService, AutoCloseable {
     public synchronized void close() {
         running = null;
         opened.close();
+        parts.artifacts().requireFingerprints(Map.of());
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
@@ -76,7 +77,8 @@ public final class GatewayOptions {
     @Option(
             names = "--trust",
             paramLabel = "NAME",
-            description = "Serve this machine's imports and mirror under Hugging Face names (repeatable).")
+            description =
+                    "Serve this machine's imports and mirror under Hugging Face names (repeatable). NAME=FINGERPRINT also fixes its key.")
     List<String> trust = new ArrayList<>();
 
     @Option(
@@ -122,6 +124,7 @@ public final class GatewayOptions {
                         .map(GatewayOptions::member)
                         .distinct()
                         .toList(),
+                fingerprints(config),
                 values("private", privateArtifacts, config)
                         .map(GatewayOptions::artifact)
                         .toList(),
@@ -207,9 +210,27 @@ public final class GatewayOptions {
         }
     }
 
+    private Map<PeerName, String> fingerprints(Config config) {
+        Map<PeerName, String> fingerprints = new HashMap<>();
+        for (Value value : values("trust", trust, config).toList()) {
+            String[] parts = value.text().split("=", 2);
+            if (parts.length == 1) continue;
+            String fingerprint = Fingerprint.parse(parts[1])
+                    .orElseThrow(() -> value.invalid(
+                            "fingerprint",
+                            Advice.of("give all 32 hex digits that this prints on " + parts[0] + ": ")
+                                    .commandForOthers("fingerprint")));
+            String other = fingerprints.put(member(value), fingerprint);
+            if (other != null && !other.equals(fingerprint))
+                throw CommandFailure.usage(
+                        value.source() + " has two fingerprints for " + parts[0], "keep one of them");
+        }
+        return fingerprints;
+    }
+
     private static PeerName member(Value value) {
         try {
-            return new PeerName(value.text());
+            return new PeerName(value.text().split("=", 2)[0]);
         } catch (IllegalArgumentException e) {
             throw value.invalid(
                     "name", Advice.of("name one member, as ").command("who").and(" lists it"));

@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls null for plain HTTP
  * @param url the start of every URL that the gateway writes, without a trailing slash; null to derive it from the address
  * @param trusted the members whose imports and mirrors are served under their names on the Hugging Face hub, in order of precedence
+ * @param fingerprints the keys that some of the trusted members must have
  * @param privateArtifacts the private artifacts that are served to all clients
  */
 public record GatewaySettings(
@@ -30,6 +33,7 @@ public record GatewaySettings(
         @Nullable TlsFiles tls,
         @Nullable String url,
         List<PeerName> trusted,
+        Map<PeerName, String> fingerprints,
         List<Reference> privateArtifacts,
         MirrorOptions mirror,
         Bounds bounds) {
@@ -56,6 +60,8 @@ public record GatewaySettings(
                 tls.isEmpty() ? null : new TlsFiles(tls.getFirst(), tls.getLast()),
                 options.url(),
                 options.trusted().stream().map(PeerName::new).toList(),
+                options.fingerprints().entrySet().stream()
+                        .collect(Collectors.toMap(entry -> new PeerName(entry.getKey()), Map.Entry::getValue)),
                 options.privateArtifacts().stream().map(Reference::parse).toList(),
                 options.mirror(),
                 Bounds.STANDARD);
@@ -73,6 +79,8 @@ public record GatewaySettings(
                         : List.of(tls.certificate().toString(), tls.key().toString()),
                 url,
                 trusted.stream().map(PeerName::value).toList(),
+                fingerprints.entrySet().stream()
+                        .collect(Collectors.toMap(entry -> entry.getKey().value(), Map.Entry::getValue)),
                 privateArtifacts.stream().map(Reference::toString).toList(),
                 mirror);
     }

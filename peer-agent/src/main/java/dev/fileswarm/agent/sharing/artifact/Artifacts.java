@@ -88,8 +88,13 @@ public final class Artifacts {
         this.publisher = new Publisher(client, phases, goodVersions, signatures, verifiers, history, clock);
         this.resolver = new Resolver(client, phases, verifiers, keys, history);
         this.grants = grants;
-        this.readers = new Readers(tracker, self, grants);
+        this.readers = new Readers(tracker, self, grants, writerEditor);
         this.mirrorSignatures = new MirrorSignatures(signatures, keys, signer);
+    }
+
+    /** From now on, accepts signatures of these members only by keys with these fingerprints, whatever is pinned. */
+    public void requireFingerprints(Map<PeerName, String> fingerprints) {
+        keys.requireFingerprints(fingerprints);
     }
 
     public MirrorSignatures mirrorSignatures() {
@@ -242,7 +247,7 @@ public final class Artifacts {
                     "you own " + own + ", and so can always push to it",
                     "name another peer");
         }
-        return explaining(own, () -> writerEditor.add(own.name(), name, key.run()));
+        return changeWriters(own, () -> writerEditor.add(own.name(), name, key.run()));
     }
 
     /** Gives this agent the rights of a writer key until it signs out. */
@@ -254,7 +259,16 @@ public final class Artifacts {
     public synchronized WriterChange removeWriter(Reference artifact, PeerName peer)
             throws AgentException, IOException {
         Reference own = own(artifact, "change the writers of");
-        return explaining(own, () -> writerEditor.remove(own.name(), peer));
+        return changeWriters(own, () -> writerEditor.remove(own.name(), peer));
+    }
+
+    /** Writers can read, so the new state of the readers is recorded. */
+    private WriterChange changeWriters(Reference own, Operation<WriterChange> edit) throws AgentException, IOException {
+        return explaining(own, () -> {
+            WriterChange change = edit.run();
+            if (grants.isKnown(own)) readers.read(self, own.name());
+            return change;
+        });
     }
 
     /**

@@ -48,6 +48,7 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     private final ArtifactClient tracker;
     private final PeerKey clusterKey;
     private final Catalogue catalogue;
+    private final ReaderHistory history;
     private final TrackerLoop loop =
             new TrackerLoop("renew grants", RENEWAL_INTERVAL, new Semaphore(0), this::renewAll);
     private final List<Consumer<Scope>> listeners = new CopyOnWriteArrayList<>();
@@ -62,6 +63,7 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
         this.tracker = tracker;
         this.clusterKey = clusterKey;
         this.catalogue = catalogue;
+        this.history = new ReaderHistory(tracker, catalogue);
         catalogue
                 .values(PREFIX)
                 .forEach((key, text) ->
@@ -76,6 +78,14 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     @Override
     public Optional<Grant> find(Scope scope) {
         return Optional.ofNullable(byScope.get(scope));
+    }
+
+    ReaderHistory history() {
+        return history;
+    }
+
+    Optional<Grant> held(Reference artifact) {
+        return byArtifact.getOrDefault(artifact, Optional.empty());
     }
 
     /** Whether this machine has used the artifact as a private one. */
@@ -98,6 +108,14 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     synchronized void renew(Reference artifact) throws TrackerException {
         PeerName owner = Objects.requireNonNull(artifact.owner());
         Optional<Grant> grant = tracker.grant(owner, artifact.name()).flatMap(text -> Grant.verify(text, clusterKey));
+        held(artifact)
+                .filter(former -> grant.isPresent() && grant.get().epoch() < former.epoch())
+                .ifPresent(later -> history.beginWith(artifact, later));
+        keep(owner, artifact, grant);
+        if (grant.isPresent()) history.follow(artifact, grant.get());
+    }
+
+    private void keep(PeerName owner, Reference artifact, Optional<Grant> grant) {
         Optional<Grant> held = byArtifact.get(artifact);
         if (grant.equals(held)
                 || (held != null
@@ -114,8 +132,7 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     }
 
     private void apply(Reference artifact, Optional<Grant> grant) {
-        Optional<Scope> ended = byArtifact
-                .getOrDefault(artifact, Optional.empty())
+        Optional<Scope> ended = held(artifact)
                 .map(Grant::scope)
                 .filter(former ->
                         grant.filter(next -> next.scope().equals(former)).isEmpty());

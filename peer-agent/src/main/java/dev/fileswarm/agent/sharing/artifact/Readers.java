@@ -3,6 +3,8 @@ package dev.fileswarm.agent.sharing.artifact;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.ReadersService;
@@ -13,6 +15,7 @@ import dev.fileswarm.agent.tracker.ReaderList;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerFeature;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,29 +25,34 @@ public final class Readers implements ReadersService {
     private final TrackerClient tracker;
     private final PeerName self;
     private final Grants grants;
+    private final WriterEditor writers;
 
     private interface Call<T> {
         T run(PeerName owner, ArtifactName name) throws TrackerException, AgentException;
     }
 
-    Readers(TrackerClient tracker, PeerName self, Grants grants) {
+    Readers(TrackerClient tracker, PeerName self, Grants grants, WriterEditor writers) {
         this.tracker = tracker;
         this.self = self;
         this.grants = grants;
+        this.writers = writers;
     }
 
     @Override
     public Optional<ReaderList> find(String artifact) throws AgentException {
-        return call(parse(artifact), tracker.artifacts()::readers);
+        return call(parse(artifact), this::read);
     }
 
     /** Returns the salt that the next version must carry; empty for a public artifact. Also gets the grant to serve that version. */
     public Optional<String> saltForPush(Reference target) throws AgentException {
         return call(target, (owner, name) -> {
             Reference artifact = new Reference(owner, name, Reference.Tag.LATEST);
-            Optional<ReaderList> list = tracker.artifacts().readers(owner, name);
+            Optional<ReaderList> list = read(owner, name);
             if (list.isPresent()) grants.obtain(artifact, list.get().scope());
             else if (grants.isKnown(artifact)) throw listLost(artifact);
+            Optional<ReaderHistory.Seen> lost = grants.history().lostState(artifact);
+            if (list.isPresent() && lost.isPresent())
+                throw unconfirmed(artifact, lost.get().gainedIn(list.get()));
             return list.map(ReaderList::salt);
         });
     }
@@ -52,7 +60,7 @@ public final class Readers implements ReadersService {
     @Override
     public Optional<ReaderList> list(String artifact) throws AgentException {
         return call(parse(artifact), (owner, name) -> {
-            Optional<ReaderList> list = tracker.artifacts().readers(owner, name);
+            Optional<ReaderList> list = read(owner, name);
             if (list.isEmpty()) tracker.artifacts().versions(owner, name, null, 1); // fails for a missing artifact
             return list;
         });
@@ -73,11 +81,43 @@ public final class Readers implements ReadersService {
         return change(artifact, (owner, name) -> tracker.artifacts().removeReader(owner, name, reader));
     }
 
+    @Override
+    public ReaderList confirm(String artifact) throws AgentException, IOException {
+        Reference given = parse(artifact);
+        PeerName owner = Objects.requireNonNullElse(given.owner(), self);
+        Reference reference = new Reference(owner, given.name(), Reference.Tag.LATEST);
+        try {
+            ReaderList list = read(owner, given.name())
+                    .orElseThrow(() -> new AgentException(
+                            AgentException.Kind.NOT_FOUND,
+                            ProblemCode.READERS_NOT_FOUND,
+                            reference + " has no readers to confirm",
+                            Advice.of("check the name, or add them: ")
+                                    .command("readers " + ShellWord.of(reference) + " add NAME")));
+            if (owner.equals(self)) writers.resend(given.name());
+            if (tracker.supports(TrackerFeature.CONFIRM_READERS))
+                list = tracker.artifacts().confirmReaders(owner, given.name());
+            grants.history().accept(reference, list);
+            grants.renew(reference);
+            return list;
+        } catch (TrackerException e) {
+            throw TrackerProblems.of(e);
+        }
+    }
+
+    /** Reads the list, and compares it with what this machine has seen. */
+    Optional<ReaderList> read(PeerName owner, ArtifactName name) throws TrackerException {
+        Reference artifact = new Reference(owner, name, Reference.Tag.LATEST);
+        grants.held(artifact).ifPresent(grant -> grants.history().beginWith(artifact, grant));
+        return grants.history().read(artifact);
+    }
+
     private Change change(String artifact, Call<ReaderList> edit) throws AgentException {
         return call(parse(artifact), (owner, name) -> {
             TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
-            ReaderList former = tracker.artifacts().readers(owner, name).orElse(null);
+            ReaderList former = read(owner, name).orElse(null);
             ReaderList list = edit.run(owner, name);
+            read(owner, name); // records the new state
             grants.renew(new Reference(owner, name, Reference.Tag.LATEST));
             return new Change(
                     list,
@@ -93,6 +133,24 @@ public final class Readers implements ReadersService {
 
     private static Reference parse(String artifact) throws AgentException {
         return UserInput.parse(() -> Reference.parse(artifact), ErrorCode.BAD_REFERENCE, "write [OWNER/]NAME");
+    }
+
+    private AgentException unconfirmed(Reference artifact, List<String> gained) throws TrackerException {
+        String repeat =
+                "repeat the bans and the removals of readers, group members and machines since the backup, then run: ";
+        String confirm = "readers " + ShellWord.of(artifact.name()) + " confirm";
+        Advice advice;
+        if (self.equals(artifact.owner())) advice = Advice.of(repeat).command(confirm);
+        else if (tracker.supports(TrackerFeature.CONFIRM_READERS))
+            advice = Advice.of("ask " + artifact.owner() + " to " + repeat).commandForOthers(confirm);
+        else
+            advice = Advice.of("check the readers with " + artifact.owner() + ", then run: ")
+                    .command("readers " + ShellWord.of(artifact) + " confirm");
+        return new AgentException(
+                ErrorCode.READERS_UNCONFIRMED,
+                "the tracker has lost changes to who may read " + artifact + ", as after a restore from a backup"
+                        + (gained.isEmpty() ? "" : "; " + String.join(", ", gained) + " can read it again"),
+                advice);
     }
 
     private static AgentException listLost(Reference artifact) {

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds and removes the writers of this peer's artifacts. Not thread-safe.
+ * Adds and removes the writers of this peer's artifacts. Thread-safe.
  *
  * <p>A list is signed and sent even if nothing changes, which repairs a tracker that was restored from a backup.
  */
@@ -46,7 +46,7 @@ final class WriterEditor {
     }
 
     /** Lists a peer with this key. Any other key of that name is removed. */
-    WriterChange add(ArtifactName name, PeerName peer, PeerKey key) throws AgentException, IOException {
+    synchronized WriterChange add(ArtifactName name, PeerName peer, PeerKey key) throws AgentException, IOException {
         WriterLists.Verified current = lists.current(self, name);
         ArtifactWriter added = new ArtifactWriter(peer.value(), key.toString(), null, null);
         List<ArtifactWriter> writers = new ArrayList<>(without(peer, current, name));
@@ -58,7 +58,7 @@ final class WriterEditor {
         return new WriterChange(added, !wasListed);
     }
 
-    WriterChange remove(ArtifactName name, PeerName peer) throws AgentException, IOException {
+    synchronized WriterChange remove(ArtifactName name, PeerName peer) throws AgentException, IOException {
         WriterLists.Verified current = lists.current(self, name);
         if (current.named(peer.value()).isEmpty()) {
             throw new AgentException(
@@ -74,6 +74,12 @@ final class WriterEditor {
                 .toList()
                 .getLast();
         return new WriterChange(removed, !writers.equals(current.writers()));
+    }
+
+    /** Sends the newest list that this peer knows, if there is one. */
+    synchronized void resend(ArtifactName name) throws AgentException, IOException {
+        WriterLists.Verified current = lists.current(self, name);
+        if (current.counter() > 0) store(name, current, current.writers());
     }
 
     /** The list with the peer limited to what the artifact has now, so that its earlier versions stay valid. */

@@ -117,6 +117,7 @@ class GatewayAccessTest {
                 null,
                 "https://files.example.org",
                 List.of(),
+                Map.of(),
                 List.of(),
                 MirrorOptions.NONE,
                 TestGateway.PATIENT);

@@ -67,6 +67,7 @@ class GatewayClientsTest {
                         null,
                         url,
                         List.of(),
+                        Map.of(),
                         List.of(),
                         MirrorOptions.NONE,
                         TestGateway.PATIENT));

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The gateway of an in-process agent, with a client. */
@@ -56,6 +57,7 @@ final class TestGateway implements AutoCloseable {
                 tls,
                 null,
                 List.of(),
+                Map.of(),
                 List.of(),
                 MirrorOptions.NONE,
                 bounds);

@@ -1,12 +1,13 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
@@ -57,11 +58,18 @@ public final class FingerprintCommand extends Command {
             throw CommandFailure.notFound(
                     "no-key", peer.name() + " has no key", "only peers with a key have a fingerprint");
         }
-        if (accepted != null) accept(peer, Fingerprint.parse(String.join(" ", accepted)));
+        if (accepted != null) accept(peer, parse(String.join(" ", accepted)));
         Optional<PeerKey> pinned = pinned(peer.name());
         if (pinned.isPresent() && !pinned.get().equals(peer.key())) throw changed(peer, pinned.get());
         show(peer.name().value(), peer.key(), pinned.isPresent());
         return ExitStatus.OK;
+    }
+
+    private static String parse(String text) {
+        return Fingerprint.parse(text)
+                .orElseThrow(() -> CommandFailure.usage(
+                        "invalid fingerprint \"" + Printable.excerpt(text) + "\"",
+                        "give all eight groups of four hex digits"));
     }
 
     private void accept(PeerInfo peer, String fingerprint) throws IOException {

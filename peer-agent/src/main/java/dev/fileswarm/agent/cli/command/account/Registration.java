@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.KnownCluster;
+import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.Session;

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.OwnSigner;
+import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
@@ -8,7 +9,6 @@ import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transport.FileModes;

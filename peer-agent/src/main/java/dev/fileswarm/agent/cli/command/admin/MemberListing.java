@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Printable;
@@ -8,7 +9,6 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.cli.output.Table;
-import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.tracker.Invitation;
 import dev.fileswarm.agent.tracker.Machine;

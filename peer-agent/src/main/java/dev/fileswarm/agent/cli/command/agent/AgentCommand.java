@@ -132,6 +132,7 @@ public abstract class AgentCommand extends Command {
                                         peer + " serves " + where + "; the tracker is away and tried again"));
         output().event("online", Map.of("name", peer, "online", isOnline, "tcpPort", agent.tcpPort()));
         agent.goOn();
+        if (isOnline) agent.gateway().checkTrust().forEach(problem -> output().warn(problem.warning()));
         try (StatusReporter _ = StatusReporter.start(agent, peer, invocation())) {
             UntilStopped.run(agent, () -> started(agent));
             agent.awaitStop();

@@ -70,6 +70,7 @@ public final class GatewayCommand extends AgentCommand {
         requireNoStartOptions();
         GatewayService.Address address = agent.gateway().ensureRunning(settings.toOptions());
         reportGateway(settings, address);
+        agent.gateway().checkTrust().forEach(problem -> output().warn(problem.warning()));
         output().note("it runs in the agent that was already running, and stops with it; to start it with every agent,"
                 + " set gateway-port and the other options, such as gateway-trust, in config.toml");
         output().result(Map.of("name", config().name().orElseThrow()));

@@ -16,6 +16,7 @@ import dev.fileswarm.agent.tracker.ReaderList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Adding the first reader makes an artifact private for good. Other machines then",
             "neither see it nor get its new versions. The owner and writers always read.",
+            "If a restored tracker has lost a removal, pushes fail until you confirm.",
             "",
             "Examples:",
             "  fileswarm readers model add @gpu ben",
@@ -40,11 +42,27 @@ import picocli.CommandLine.Parameters;
             "  fileswarm readers anna/model"
         })
 public final class ReadersCommand extends Command {
+    enum Action {
+        ADD,
+        REMOVE,
+        CONFIRM;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     @Parameters(index = "0", paramLabel = "REF", description = "The artifact: your NAME, or OWNER/NAME.")
     String name = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "add or remove. Default: list them.")
-    WritersCommand.@Nullable Action action;
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ACTION",
+            description = "add, remove or confirm. Default: list them.")
+    @Nullable
+    Action action;
 
     @Parameters(index = "2..*", paramLabel = "READER", description = "A machine's NAME, or @GROUP.")
     List<String> readers = new ArrayList<>();
@@ -57,7 +75,12 @@ public final class ReadersCommand extends Command {
                     "readers belong to a whole artifact, not to a version or tag",
                     "name it as " + ShellWord.of(given.withSelector(Reference.Tag.LATEST)));
         }
-        if (action != null && readers.isEmpty()) {
+        if (action == Action.CONFIRM && !readers.isEmpty()) {
+            throw CommandFailure.usage(
+                    "confirm takes no readers, because it applies to the whole list",
+                    Advice.ofCommand("readers " + ShellWord.of(given) + " confirm"));
+        }
+        if (action != null && action != Action.CONFIRM && readers.isEmpty()) {
             throw CommandFailure.usage(
                     "no reader given",
                     Advice.ofCommand("readers " + ShellWord.of(given) + " " + action + " NAME")
@@ -66,6 +89,7 @@ public final class ReadersCommand extends Command {
         List<String> named = ReaderOptions.parse(readers);
         String artifact = given.owner() == null ? member().requireName() + "/" + given.name() : given.toString();
         if (action == null) list(artifact);
+        else if (action == Action.CONFIRM) confirm(artifact);
         else report(artifact, FetchingAgent.lookUp(invocation(), agent -> change(agent.readers(), artifact, named)));
         return ExitStatus.OK;
     }
@@ -85,11 +109,18 @@ public final class ReadersCommand extends Command {
                 Map.of("artifact", artifact, "private", list.isPresent(), "count", table.size())));
     }
 
+    private void confirm(String artifact) throws IOException, AgentException, InterruptedException {
+        ReaderList list =
+                FetchingAgent.lookUp(invocation(), agent -> agent.readers().confirm(artifact));
+        output().note("confirmed the readers");
+        report(artifact, List.of(new ReadersService.Change(list, list, /* hadPublicVersions= */ false)));
+    }
+
     private List<ReadersService.Change> change(ReadersService service, String artifact, List<String> named)
             throws IOException, AgentException {
         List<ReadersService.Change> changes = new ArrayList<>();
         for (String reader : named) {
-            boolean isAdding = action == WritersCommand.Action.ADD;
+            boolean isAdding = action == Action.ADD;
             ReadersService.Change change = isAdding ? service.add(artifact, reader) : service.remove(artifact, reader);
             if (isAdding) output().note(reader + (isChanged(change) ? " is now" : " is already") + " a reader");
             else if (!isChanged(change))
@@ -114,6 +145,7 @@ public final class ReadersCommand extends Command {
     }
 
     private static boolean isChanged(ReadersService.Change change) {
-        return !change.list().equals(change.former());
+        return change.former() == null
+                || !change.list().readers().equals(change.former().readers());
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
@@ -12,7 +13,6 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactWriter;

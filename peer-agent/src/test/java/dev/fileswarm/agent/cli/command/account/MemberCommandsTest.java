@@ -3,10 +3,10 @@ package dev.fileswarm.agent.cli.command.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.SessionFile;
-import dev.fileswarm.agent.cli.values.Fingerprint;
 import dev.fileswarm.agent.cli.values.Rates;
 import dev.fileswarm.agent.swarm.serve.FolderScan;
 import dev.fileswarm.agent.tracker.FakeTracker;

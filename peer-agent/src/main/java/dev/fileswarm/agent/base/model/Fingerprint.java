@@ -1,13 +1,12 @@
-package dev.fileswarm.agent.cli.values;
+package dev.fileswarm.agent.base.model;
 
-import dev.fileswarm.agent.base.model.Digest;
-import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.text.Printable;
-import dev.fileswarm.agent.cli.process.CommandFailure;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** A key in a form that two people can compare: 128 bits of its SHA-256, in eight groups of four hex digits. */
+@NullMarked
 public final class Fingerprint {
     private static final int BYTES = 16;
     private static final int GROUP_DIGITS = 4;
@@ -19,12 +18,12 @@ public final class Fingerprint {
         return grouped(HexFormat.of().formatHex(hash, 0, BYTES));
     }
 
-    /** Normalizes a fingerprint that a user has typed. Case, spaces and colons do not matter. */
-    public static String parse(String text) {
+    /** Normalizes a fingerprint that a user has typed. Case, spaces and colons do not matter. Empty if it is malformed. */
+    public static Optional<String> parse(String text) {
         String digits = text.replaceAll("[\\s:]", "").toLowerCase(Locale.ROOT);
-        if (digits.length() == 2 * BYTES && digits.chars().allMatch(HexFormat::isHexDigit)) return grouped(digits);
-        throw CommandFailure.usage(
-                "invalid fingerprint \"" + Printable.excerpt(text) + "\"", "give all eight groups of four hex digits");
+        if (digits.length() == 2 * BYTES && digits.chars().allMatch(HexFormat::isHexDigit))
+            return Optional.of(grouped(digits));
+        return Optional.empty();
     }
 
     private static String grouped(String digits) {
