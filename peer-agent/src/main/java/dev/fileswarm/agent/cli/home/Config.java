@@ -5,21 +5,26 @@ import dev.fileswarm.agent.cli.values.Labels;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.cli.values.Ports;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * The settings in {@code config.toml}. People may edit the file; commands change single settings in it and leave its other
  * lines, comments too, as they are. Settings of the shared home count where an identity's own has none.
+ * Changes to a read-only file are kept beside it, as {@link ConfigChanges}.
  */
 public final class Config {
     /** Every setting there is; another word in the file is an error, since it is most likely a misspelt one. */
@@ -75,9 +80,8 @@ public final class Config {
     }
 
     public static Config read(Home home, Path userHome) {
-        Map<String, Object> shared =
-                home.shared() == null ? Map.of() : readFile(new Home(home.shared(), null).configFile());
-        return new Config(home, userHome, readFile(home.configFile()), shared);
+        Map<String, Object> shared = home.shared() == null ? Map.of() : settingsOf(new Home(home.shared(), null));
+        return new Config(home, userHome, settingsOf(home), shared);
     }
 
     public Optional<String> text(String key) {
@@ -177,20 +181,17 @@ public final class Config {
 
     /** Changes settings in the file, all of them or none. */
     public void set(Map<String, ?> changes) throws IOException {
-        Path file = home.configFile();
-        String text = Files.exists(file) ? TextFiles.read(file) : HEADER;
-        for (Map.Entry<String, ?> change : new java.util.TreeMap<>(changes).entrySet()) {
-            text = TomlText.set(text, change.getKey(), change.getValue());
-        }
-        save(file, text);
+        change(settings -> settings.putAll(changes));
     }
 
     public void remove(Set<String> keys) throws IOException {
-        Path file = home.configFile();
-        if (!Files.exists(file)) return;
-        String text = TextFiles.read(file);
-        for (String key : keys) text = TomlText.remove(text, key);
-        save(file, text);
+        if (Files.exists(home.configFile()) || Files.exists(home.configChangesFile()))
+            change(settings -> settings.keySet().removeAll(keys));
+    }
+
+    /** Whether other accounts may see the file: it is provided read-only, and holds no secret. */
+    public boolean mayBePublic() throws IOException {
+        return isReadOnly(home.configFile()) && !readFile(home.configFile()).containsKey("join-secret");
     }
 
     private Optional<Object> value(String key) {
@@ -222,10 +223,42 @@ public final class Config {
         }
     }
 
+    private void change(Consumer<Map<String, Object>> edit) throws IOException {
+        Map<String, Object> wanted = new HashMap<>(settingsOf(home));
+        edit.accept(wanted);
+        ConfigChanges changes = ConfigChanges.between(readFile(home.configFile()), wanted);
+        if (trySave(home.configFile(), changes)) Files.deleteIfExists(home.configChangesFile());
+        else changes.write(home.configChangesFile());
+        own = settingsOf(home);
+    }
+
     /** Follows a symbolic link, so that a file kept among the user's dotfiles stays linked. */
-    private void save(Path file, String text) throws IOException {
-        PrivateFiles.write(Files.isSymbolicLink(file) && Files.exists(file) ? file.toRealPath() : file, text);
-        own = readFile(file);
+    private static boolean trySave(Path file, ConfigChanges changes) throws IOException {
+        if (isReadOnly(file)) return false;
+        boolean exists = Files.exists(file);
+        try {
+            PrivateFiles.write(
+                    exists && Files.isSymbolicLink(file) ? file.toRealPath() : file,
+                    changes.applyTo(exists ? TextFiles.read(file) : HEADER));
+            return true;
+        } catch (StoreException e) {
+            if (!exists || e.kind() == StoreException.Kind.DISK_FULL) throw e;
+            return false; // a file that is mounted by itself cannot be replaced
+        }
+    }
+
+    /** The mode counts too, because root can write to any file. */
+    private static boolean isReadOnly(Path file) throws IOException {
+        return Files.exists(file)
+                && (!Files.isWritable(file)
+                        || !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_WRITE));
+    }
+
+    private static Map<String, Object> settingsOf(Home home) {
+        Map<String, Object> inFile = readFile(home.configFile());
+        return Files.exists(home.configChangesFile())
+                ? ConfigChanges.read(home.configChangesFile()).applyTo(inFile)
+                : inFile;
     }
 
     private static Map<String, Object> readFile(Path file) {

@@ -64,6 +64,10 @@ public record Home(Path folder, Path shared) {
         return folder.resolve("config.toml");
     }
 
+    Path configChangesFile() {
+        return folder.resolve("config-changes.json");
+    }
+
     /** The token and the credential that the tracker gave last. */
     public Path sessionFile() {
         return folder.resolve("session.json");
@@ -71,7 +75,7 @@ public record Home(Path folder, Path shared) {
 
     /** The files that may hold a secret. */
     public List<Path> secretFiles() {
-        return List.of(keyFile(), sessionFile(), configFile());
+        return List.of(keyFile(), sessionFile(), configFile(), configChangesFile());
     }
 
     /** Which cluster of trackers this identity belongs to. */

@@ -19,7 +19,7 @@ final class SecretMask {
                     "(hf_[A-Za-z0-9]{30,})", // the token of the hub or of a gateway
                     "(fswk1_[\\w-]+)", // a writer key
                     "://[^\\s#]{1,300}#[\\w-]*+\\.([\\w-]{28})", // a join link
-                    "(?:join-secret|\"token\")\\h*[=:]\\h*[\"']([^\"'\\s]+)", // the files of a home
+                    "(?:join-secret\"?|\"token\")\\h*[=:]\\h*[\"']([^\"'\\s]+)", // the files of a home
                     "(?i)authorization: (?:bearer|basic) ([\\w.~+/=-]+)",
                     "(?i)(?:://|_proxy=['\"]?)[^\\s/:]*+:([^\\s/]+)@", // the password of a proxy or a store
                     "BEGIN [A-Z ]*PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)")

@@ -12,6 +12,7 @@ public final class OwnFiles {
     private static final Set<String> OF_HOME = Set.of(
             "key",
             "config.toml",
+            "config-changes.json",
             "session.json",
             "cluster.json",
             "known-peers",

@@ -98,6 +98,7 @@ final class Examination {
         FileModes.requireSupported(home.folder());
         for (Path secret : home.secretFiles()) {
             if (!Files.isRegularFile(secret) || !FileModes.isOpenToOthers(secret)) continue;
+            if (secret.equals(home.configFile()) && invocation.config().mayBePublic()) continue;
             return Finding.wrong(
                     "home", secret + " can be read by others", "it may hold a secret", "chmod 600 " + secret);
         }
