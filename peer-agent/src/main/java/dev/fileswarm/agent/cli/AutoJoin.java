@@ -4,6 +4,7 @@ import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.account.JoinThen;
+import dev.fileswarm.agent.cli.command.agent.AgentCommand;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
@@ -12,6 +13,7 @@ import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -49,7 +51,10 @@ final class AutoJoin {
                 || !(command.commandSpec().userObject() instanceof Command)
                 || EXEMPT.contains(command.commandSpec().name())) return ExitStatus.OK.code();
         try (Invocation invocation = new Invocation(surroundings, options)) {
-            if (invocation.config().name().isPresent() && !isForgotten(invocation)) return ExitStatus.OK.code();
+            // Provided settings may name a machine that has never joined.
+            if (invocation.config().name().isPresent()
+                    && Files.exists(invocation.home().clusterFile())
+                    && !isForgotten(invocation)) return ExitStatus.OK.code();
             invocation.output().note("joining by the link in " + VARIABLE);
         } catch (CommandFailure | IOException e) {
             return ExitStatus.OK
@@ -60,10 +65,20 @@ final class AutoJoin {
                 List.of("join", JoinThen.DEFAULT_NAME_OPTION + "=" + OwnName.suggested(surroundings.environment())));
         String name = requestedName(command);
         if (!name.isEmpty()) join.add("--name=" + name);
+        if (runsAgent(parsed)) join.add(JoinThen.WAIT_OPTION);
         join.addAll(List.of("--", link));
         // Standard output belongs to the command.
         return Main.run(
                 surroundings.with(surroundings.unseen().out(), surroundings.err(), surroundings.answers()), join);
+    }
+
+    /** Whether the command runs an agent until it is stopped. */
+    static boolean runsAgent(ParseResult parsed) {
+        ParseResult command = parsed.subcommand();
+        return command != null
+                && command.commandSpec().userObject() instanceof AgentCommand
+                && !command.isUsageHelpRequested()
+                && !command.hasMatchedOption("--print-token");
     }
 
     /** Whether the tracker has dropped the home's name, as it does a day after an ephemeral member has stopped. */

@@ -20,6 +20,7 @@ import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.Arguments;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +93,10 @@ public final class Main extends GlobalOptions implements Runnable {
         CommandLine following =
                 commandLine(surroundings, two.then()).setExecutionStrategy(parsed -> ExitStatus.OK.code());
         int status = following.execute(two.then().toArray(String[]::new));
-        if (status == ExitStatus.OK.code()) status = execute(surroundings, two.joinWith(following.getCommand()));
+        if (status != ExitStatus.OK.code()) return status;
+        List<String> join = new ArrayList<>(two.joinWith(following.getCommand()));
+        if (AutoJoin.runsAgent(following.getParseResult())) join.add(JoinThen.WAIT_OPTION);
+        status = execute(surroundings, join);
         return status == ExitStatus.OK.code() ? run(surroundings, two.then()) : status;
     }
 

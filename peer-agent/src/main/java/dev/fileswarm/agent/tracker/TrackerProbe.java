@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tracker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds out whether a tracker runs at an address, with one anonymous request and no retries. */
@@ -19,6 +20,16 @@ public final class TrackerProbe {
     /** Whether a tracker responds. A refusal or an untrusted certificate counts, so that the real request reports it. */
     public boolean responds(TrackerAddress address) {
         return probe(address) != Answer.NONE;
+    }
+
+    /** Why none of the trackers answers, if asking again later may help. */
+    public Optional<String> outage(List<TrackerAddress> addresses) {
+        try (TrackerClient client = new TrackerClient(addresses, proxy, ONE_TRY, RetryListener.NONE)) {
+            client.info();
+            return Optional.empty();
+        } catch (TrackerException e) {
+            return e.isPassing() ? Optional.of(String.valueOf(e.getMessage())) : Optional.empty();
+        }
     }
 
     private enum Answer {

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.sharing.artifact.WriterKey;
 import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,10 +89,21 @@ public final class BackgroundAgent {
                         null,
                         "sudo systemctl start " + service.get());
             }
+            if (!Files.exists(invocation.home().clusterFile())) requireTracker(invocation);
             invocation.startedAgent();
             return start(invocation, arguments(invocation, name, limits), process -> STARTED.add(process.pid()));
         } finally {
             starting.unlock();
+        }
+    }
+
+    /** A new agent would wait for its tracker, and the command with it. */
+    private static void requireTracker(Invocation invocation) {
+        try {
+            invocation.tracker().info();
+        } catch (TrackerException e) {
+            if (e.isPassing())
+                throw notStarted(e.getMessage(), "check that the tracker is running and that its address is correct");
         }
     }
 

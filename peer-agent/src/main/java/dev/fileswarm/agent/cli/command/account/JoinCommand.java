@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.SignedOut;
 import dev.fileswarm.agent.cli.access.StatusReporter;
+import dev.fileswarm.agent.cli.access.TrackerWait;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -79,6 +80,9 @@ public final class JoinCommand extends Command {
     @Option(names = JoinThen.DEFAULT_NAME_OPTION, hidden = true)
     String defaultName;
 
+    @Option(names = JoinThen.WAIT_OPTION, hidden = true)
+    boolean awaitsTracker;
+
     @Option(
             names = "--key",
             paramLabel = "FILE",
@@ -86,10 +90,13 @@ public final class JoinCommand extends Command {
     Path keyFile;
 
     @Override
-    protected ExitStatus run() throws IOException, AgentException {
+    protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (site != null) site = Labels.site(site);
         TrackerProxy proxy = Trackers.proxy(invocation());
-        JoinLink parsed = withPort(parse(), proxy);
+        JoinLink given = parse();
+        if (awaitsTracker)
+            TrackerWait.await(invocation(), _ -> List.of(withPort(given, proxy).address()));
+        JoinLink parsed = withPort(given, proxy);
         SavedKey saved = keyFile == null ? null : SavedKey.read(invocation(), keyFile, name);
         TrackerInfo info;
         try (TrackerClient tracker =

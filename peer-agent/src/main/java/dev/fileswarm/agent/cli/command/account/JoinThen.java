@@ -19,6 +19,9 @@ public record JoinThen(List<String> join, List<String> then) {
     /** Tells {@code join} which name to take where there is none. */
     public static final String DEFAULT_NAME_OPTION = "--default-name";
 
+    /** Tells {@code join} to wait for the tracker, because a long-running agent follows. */
+    public static final String WAIT_OPTION = "--await-tracker";
+
     private static final Set<String> VALUE_OPTIONS = Set.of("--home", "--as", "--tracker", "--name", "--site", "--key");
     private static final Set<String> SHARED_OPTIONS = Set.of("--home", "--as", "--system", "--json", "-q", "--quiet");
 

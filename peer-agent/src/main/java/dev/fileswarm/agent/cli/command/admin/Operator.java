@@ -15,6 +15,7 @@ import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerFeature;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.tracker.TrackerUnreachableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -82,13 +83,20 @@ final class Operator implements AutoCloseable {
         if (tracker != null) return tracker;
         TrackerFolder local = folder != null ? folder : usualFolder();
         String token = token(local);
+        if (local != null && !invocation.trackers().isNamed()) requireStarted(local);
         List<TrackerAddress> own = local == null ? List.of() : local.addresses();
         boolean isOverridden = folder != null && invocation.options().tracker != null;
         TrackerClient opened = own.isEmpty() || isOverridden
                 ? invocation.tracker()
                 : new TrackerClient(List.of(own.getFirst()), CallPolicy.QUICK, invocation::tellRetry);
         tracker = opened;
-        List<String> outdated = opened.trackersWithout(TrackerFeature.MEMBERS);
+        List<String> outdated;
+        try {
+            outdated = opened.trackersWithout(TrackerFeature.MEMBERS);
+        } catch (TrackerUnreachableException e) {
+            if (local == null || isOverridden) throw e;
+            throw local.notReady(String.valueOf(e.getMessage()));
+        }
         if (!outdated.isEmpty()) {
             throw CommandFailure.failed(
                     "tracker-too-old",
@@ -105,6 +113,10 @@ final class Operator implements AutoCloseable {
         if (tracker != null) tracker.close();
     }
 
+    private static void requireStarted(TrackerFolder local) throws IOException {
+        if (local.isStarting()) throw local.notReady("it has not written its address there, as trackers from 0.3.0 do");
+    }
+
     private @Nullable TrackerFolder usualFolder() throws IOException {
         Trackers.Choice chosen = invocation.trackers();
         for (TrackerFolder usual : TrackerFolder.usual(invocation.surroundings())) {
@@ -117,9 +129,19 @@ final class Operator implements AutoCloseable {
         if (tokenFile != null) return read(tokenFile);
         String variable = invocation.surroundings().environment().getOrDefault(VARIABLE, "");
         if (folder == null && !variable.isBlank()) return validated(variable, VARIABLE);
+        if (local != null && Files.notExists(local.tokenFile())) {
+            throw CommandFailure.notFound(
+                    "no-such-file",
+                    "no such file: " + local.tokenFile(),
+                    Advice.toRepeat("check --data; if the tracker is still starting, repeat the command"));
+        }
         if (local != null) return read(local.tokenFile());
+        for (TrackerFolder usual : TrackerFolder.usual(invocation.surroundings())) requireStarted(usual);
         throw CommandFailure.notAllowed(
-                "operator-token-required", "admin needs the tracker's operator token", null, ADVICE);
+                "operator-token-required",
+                "admin needs the tracker's operator token",
+                "no matching tracker folder can be read here, or the tracker is still starting",
+                ADVICE);
     }
 
     private static String read(Path file) throws IOException {

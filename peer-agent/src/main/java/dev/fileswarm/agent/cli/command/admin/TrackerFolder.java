@@ -1,17 +1,21 @@
 package dev.fileswarm.agent.cli.command.admin;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The data folder of a tracker on this machine. */
 record TrackerFolder(Path path) {
     private static final Path OF_SERVICE = Path.of("/var/lib/fileswarm-tracker");
+    private static final Duration MAX_START_TIME = Duration.ofMinutes(5);
 
     /** The usual folders whose token this account can read: its own tracker's, and the system service's. */
     static List<TrackerFolder> usual(Surroundings surroundings) {
@@ -40,6 +44,23 @@ record TrackerFolder(Path path) {
         } catch (IllegalArgumentException e) {
             throw CommandFailure.failed("bad-config", file + " is damaged", e.getMessage(), "restart the tracker");
         }
+    }
+
+    /** Whether a first start has recently made the token, and has not got as far as listening. */
+    boolean isStarting() throws IOException {
+        return addresses().isEmpty()
+                && Files.exists(tokenFile())
+                && Files.getLastModifiedTime(tokenFile())
+                        .toInstant()
+                        .isAfter(Instant.now().minus(MAX_START_TIME));
+    }
+
+    CommandFailure notReady(String why) {
+        return CommandFailure.failed(
+                "tracker-unreachable",
+                "the tracker of " + path + " is still starting, or has stopped",
+                why,
+                Advice.toRepeat("repeat the command once the tracker says that it is listening"));
     }
 
     /** Whether the address leads to this folder's tracker: by its certificate, or else by its URL. */

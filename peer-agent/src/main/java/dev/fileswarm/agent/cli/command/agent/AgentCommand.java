@@ -10,6 +10,7 @@ import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.access.StatusReporter;
+import dev.fileswarm.agent.cli.access.TrackerWait;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.PortRange;
@@ -24,6 +25,7 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.GatewayService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -61,9 +63,10 @@ public abstract class AgentCommand extends Command {
      */
     protected final ExitStatus runAgent(String name, String bind, Optional<GatewaySettings> gateway)
             throws IOException, AgentException, InterruptedException {
-        PeerName peer = chooseName(name);
+
         PortRange ports = portRange == null ? null : PortRange.parse(portRange, "--port-range");
         Optional<InetSocketAddress> metrics = MetricsAddress.configured(config());
+        PeerName peer = chooseName(name);
         CountDownLatch closed = new CountDownLatch(1);
         try {
             try (Agent agent = start(peer, ports, bind)) {
@@ -174,12 +177,17 @@ public abstract class AgentCommand extends Command {
         else output().done(line);
     }
 
-    private PeerName chooseName(String wanted) throws IOException {
+    private PeerName chooseName(String wanted) throws IOException, InterruptedException {
         String known = config().name().orElse(null);
         if (wanted == null && known == null) {
             throw CommandFailure.usage("a name is required the first time", Advice.ofCommand("peer NAME"));
         }
-        PeerName peer = Enrollment.nameForAgent(invocation(), Names.parse(wanted == null ? known : wanted));
+        PeerName asked = Names.parse(wanted == null ? known : wanted);
+        if (!Files.exists(home().clusterFile()) || (known == null && Enrollment.isPending(config()))) {
+            OwnAgent.settings(invocation(), asked); // an invalid setting fails before the wait
+            TrackerWait.await(invocation());
+        }
+        PeerName peer = Enrollment.nameForAgent(invocation(), asked);
         if (known != null && !peer.equals(Names.parse(known))) {
             throw CommandFailure.usage(
                     "this home is registered as " + known + ", not " + peer,

@@ -1,0 +1,43 @@
+package dev.fileswarm.agent.cli.access;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.TrackerProbe;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/** Lets a new agent start before its tracker. An agent that knows its cluster needs no tracker to start. */
+@NullMarked
+public final class TrackerWait {
+    private static final long FIRST_PAUSE_MILLIS = 250;
+    private static final long MAX_PAUSE_MILLIS = 5_000;
+
+    private TrackerWait() {}
+
+    /** Waits for one of the home's trackers. */
+    public static void await(Invocation invocation) throws InterruptedException {
+        await(invocation, probe -> invocation.trackers().withPorts(probe).addresses());
+    }
+
+    /** Waits until a tracker answers or refuses, and reports each new reason. The caller's own request reports a refusal. */
+    public static void await(Invocation invocation, Function<TrackerProbe, List<TrackerAddress>> addresses)
+            throws InterruptedException {
+        TrackerProbe probe = new TrackerProbe(Trackers.proxy(invocation));
+        Set<String> reported = new HashSet<>();
+        for (long pauseMillis = FIRST_PAUSE_MILLIS; ; pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS)) {
+            List<TrackerAddress> asked = addresses.apply(probe);
+            Optional<String> outage = probe.outage(asked);
+            if (outage.isEmpty()) return;
+            Advice note = Advice.of("waiting for the tracker: " + outage.get());
+            if (asked.equals(List.of(TrackerAddress.DEFAULT)))
+                note = note.and("; for another tracker, stop this command and run: ")
+                        .command("join 'LINK'");
+            if (reported.add(outage.get())) invocation.output().warn(note);
+            Thread.sleep(pauseMillis);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.fileswarm.agent.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.peer.transfer.Await;
+import dev.fileswarm.agent.tracker.FakeTracker;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands that run before their tracker is ready. */
+@Tag("slow")
+class StartingTrackerTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"option", "variable", "variable and name", "join"})
+    void a_new_agent_waits(String way) throws Exception {
+        try (FakeTracker tracker = FakeTracker.start()) {
+            tracker.away(true);
+            CommandLineRunner anna = new CommandLineRunner(folder)
+                    .with("FILESWARM_TRACKER", tracker.url())
+                    .with("FILESWARM_JOIN_LINK", way.startsWith("variable") ? tracker.url() : "");
+            if (way.endsWith("name"))
+                Files.writeString(Files.createDirectories(anna.home()).resolve("config.toml"), "name = 'anna'\n");
+            String line = (way.equals("join") ? "join " + tracker.url() + " --name anna " : "")
+                    + "peer anna --bind 127.0.0.1";
+            ByteArrayOutputStream said = new ByteArrayOutputStream();
+            Thread agent =
+                    Thread.startVirtualThread(() -> Main.run(anna.surroundings(said, said), List.of(line.split(" "))));
+            try {
+                awaitText(said, "waiting for the tracker", agent);
+                tracker.away(false);
+                awaitText(said, "anna is online", agent);
+                if (!way.equals("option")) awaitText(said, "joined the tracker", agent);
+            } finally {
+                anna.run("stop");
+                agent.interrupt();
+                agent.join();
+            }
+        }
+    }
+
+    @Test
+    void a_command_does_not_wait_through_a_background_agent() throws IOException {
+        try (FakeTracker tracker = FakeTracker.start()) {
+            tracker.away(true);
+            CommandLineRunner anna = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
+            Files.writeString(Files.createDirectories(anna.home()).resolve("config.toml"), "name = 'anna'\n");
+            Files.writeString(folder.resolve("notes"), "text");
+
+            assertThat(anna.run("push", "notes").err())
+                    .contains("cannot start the agent")
+                    .doesNotContain("still waiting");
+        }
+    }
+
+    @Test
+    void admin_says_that_the_tracker_is_starting() throws IOException {
+        CommandLineRunner operator = new CommandLineRunner(folder);
+        Path data = Files.createDirectory(folder.resolve("data"));
+        assertThat(operator.run("admin", "invite", "--data", "data").err()).contains("still starting");
+
+        Files.writeString(data.resolve("operator-token"), "token");
+        assertThat(operator.run("admin", "invite", "--data", "data").err()).contains("still starting");
+
+        try (Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
+            Files.writeString(data.resolve("addresses"), "http://127.0.0.1:" + notListening.getLocalPort());
+            assertThat(operator.run("admin", "invite", "--data", "data").err())
+                    .contains("still starting")
+                    .doesNotContain("join");
+        }
+    }
+
+    private static void awaitText(ByteArrayOutputStream said, String text, Thread agent) {
+        Await.until(() -> !agent.isAlive() || said.toString(UTF_8).contains(text));
+        assertThat(said.toString(UTF_8)).contains(text);
+    }
+}
