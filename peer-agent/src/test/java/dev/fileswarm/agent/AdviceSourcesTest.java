@@ -52,7 +52,7 @@ class AdviceSourcesTest {
             "FolderGrant: \"# Written by",
             "Examination: \" is not there yet",
             "ImportCommand: \"on other machines",
-            "Mirror: \"a trusted machine",
+            "PublicAccess: \"a trusted machine",
             "OfferSummary: \"fileswarm get \"",
             "PushLines: \"fileswarm get \"",
             "Shell: \"\" cannot run inside the shell",
