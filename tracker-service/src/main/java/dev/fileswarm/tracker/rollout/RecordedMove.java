@@ -35,6 +35,11 @@ record RecordedMove(TagMove move, @Nullable Instant startedAt, Phase phase, int 
     RecordedMove withCounts(int liveNow, int failedNow) {
         int gained = Math.max(0, liveNow - live);
         return new RecordedMove(
-                move, startedAt, phase, subscribers, live + gained, Math.max(failedNow, failed - gained));
+                move,
+                startedAt,
+                phase,
+                Math.max(subscribers, live + gained),
+                live + gained,
+                Math.max(failedNow, failed - gained));
     }
 }

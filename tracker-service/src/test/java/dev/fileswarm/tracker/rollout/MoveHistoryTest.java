@@ -79,6 +79,14 @@ class MoveHistoryTest extends RolloutFixture {
     }
 
     @Test
+    void a_later_subscriber_that_starts_with_a_version_counts_among_its_subscribers() {
+        start(1, Map.of());
+        start(2, Map.of("canary", "1")).report(subscriber("new"), "staged", "liveVersion", 1);
+
+        assertThat(show(moves().getLast(), "live", "subscribers", "outcome")).isEqualTo("1 1 good");
+    }
+
+    @Test
     void a_version_stays_good_while_its_subscriber_restarts() {
         TestPeer web = subscriber("web");
         TestRollout rollout = start(1, Map.of());
