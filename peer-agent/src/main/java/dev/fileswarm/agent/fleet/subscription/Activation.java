@@ -56,8 +56,9 @@ final class Activation {
 
     /** A container that the version kills is restarted, and would otherwise be killed for ever without reporting it. */
     private void runHookAgain(FolderRecord.Switch change) throws IOException, InterruptedException {
-        if (change.wasResumed() != null && subscription.onUpdate() != null) {
-            fail(change, "the hook was interrupted twice, so the version may have ended the agent or its machine");
+        Optional<String> obstacle = hook.whyNotRepeated(change);
+        if (obstacle.isPresent()) {
+            fail(change, failureOf(change, obstacle.get()).asFatal());
             return;
         }
         folder.save(folder.state().switching(change.resumed()));
@@ -71,7 +72,7 @@ final class Activation {
             notices.accept(Advice.of("running the hook for " + versionOf(change) + " in " + folder.path()));
         Optional<String> problem = hook.run(folder, change);
         if (problem.isPresent()) {
-            fail(change, problem.get());
+            fail(change, failureOf(change, problem.get()));
             return;
         }
         folder.save(folder.state().liveAt(change.to()));
@@ -82,10 +83,13 @@ final class Activation {
         return folder.state().artifact() + ":v" + change.to();
     }
 
-    private void fail(FolderRecord.Switch change, String problem) throws IOException, InterruptedException {
-        notices.accept(Reasons.updateFailed(folder.path(), versionOf(change), Advice.of(problem)));
-        FolderRecord.Failure failure =
-                FolderRecord.Failure.of(change.counter(), change.attempt(), subscription, Advice.of(problem));
+    private FolderRecord.Failure failureOf(FolderRecord.Switch change, String problem) {
+        return FolderRecord.Failure.of(change.counter(), change.attempt(), subscription, Advice.of(problem));
+    }
+
+    private void fail(FolderRecord.Switch change, FolderRecord.Failure failure)
+            throws IOException, InterruptedException {
+        notices.accept(Reasons.updateFailed(folder.path(), versionOf(change), failure.explanation()));
         if (change.keepsLink()) {
             folder.save(folder.state().failed(failure).liveAt(null));
             return;

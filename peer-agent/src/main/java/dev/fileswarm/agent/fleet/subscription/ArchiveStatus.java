@@ -73,14 +73,27 @@ final class ArchiveStatus {
     synchronized FollowerStatus.Snapshot summary(FollowerStatus.Snapshot download) {
         SubscriberProgress worst = states(download).entrySet().stream()
                 .filter(entry -> counts(entry.getKey()))
-                .map(Map.Entry::getValue)
-                .min(Comparator.comparingInt(progress -> BY_URGENCY.indexOf(progress.state())))
+                .map(entry -> naming(entry.getKey(), entry.getValue()))
+                .min(Comparator.comparingInt((SubscriberProgress progress) -> BY_URGENCY.indexOf(progress.state()))
+                        .thenComparing(progress -> progress.reason() == null))
                 .orElse(QUEUED);
         Goal newest = tags.values().stream()
                 .max(Comparator.comparingLong(goal -> goal.version().number()))
                 .orElse(null);
         return new FollowerStatus.Snapshot(
                 newest, refused.keySet().stream().findAny().orElse(null), worst, download.leftovers(), 0, null);
+    }
+
+    private static SubscriberProgress naming(long number, SubscriberProgress progress) {
+        if (progress.reason() == null) return progress;
+        return new SubscriberProgress(
+                progress.state(),
+                progress.bytesDone(),
+                progress.bytesTotal(),
+                progress.bytesPerSecond(),
+                progress.bytesReceived(),
+                "v" + number + ": " + progress.reason(),
+                progress.commands());
     }
 
     /** An untagged version counts only until it has been tried. */

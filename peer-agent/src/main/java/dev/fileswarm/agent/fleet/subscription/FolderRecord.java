@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.EarlierWording;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.tracker.SubscriberReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -91,18 +92,36 @@ record FolderRecord(
      *
      * @param settings a hash of the subscription's settings, since new ones deserve a new try
      * @param commands those that the reason names
+     * @param fatal true if the version may have killed the agent; otherwise null
      */
-    record Failure(long counter, int attempt, int settings, String reason, List<Advice.Command> commands) {
+    record Failure(
+            long counter,
+            int attempt,
+            int settings,
+            String reason,
+            List<Advice.Command> commands,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean fatal) {
         Failure {
             if (commands == null) commands = EarlierWording.commandsIn(reason);
         }
 
         static Failure of(long counter, int attempt, Subscription subscription, Advice reason) {
-            return new Failure(counter, attempt, hash(subscription), reason.text(), reason.commands());
+            return new Failure(counter, attempt, hash(subscription), reason.text(), reason.commands(), null);
         }
 
         Failure followedBy(String more) {
-            return new Failure(counter, attempt, settings, reason + ";\n" + more, commands);
+            return new Failure(counter, attempt, settings, reason + ";\n" + more, commands, fatal);
+        }
+
+        Failure asFatal() {
+            return new Failure(counter, attempt, settings, reason, commands, /* fatal= */ true);
+        }
+
+        /** Whether the hook has also failed for the former version. */
+        boolean includesRevert() {
+            return reason.contains("\n" + SubscriberReport.REVERT_MARKER);
         }
 
         Advice explanation() {
@@ -172,6 +191,21 @@ record FolderRecord(
                 null,
                 null,
                 null);
+    }
+
+    /** Forgets the failure, except a fatal one: a container subscribes at each start, and would never leave its crash loop. */
+    FolderRecord retried() {
+        return failure != null && failure.fatal() != null ? this : failed(null);
+    }
+
+    /** For a new home, whose hook has yet to run. An unfinished switch runs it anyway. */
+    FolderRecord adopted() {
+        if (pending != null) return this;
+        FolderRecord next = retried().liveAt(null);
+        Failure kept = next.failure();
+        return kept == null || live == null
+                ? next
+                : next.switching(new Switch(null, live, kept.counter(), kept.attempt(), /* isRevert= */ true, null));
     }
 
     FolderRecord failed(@Nullable Failure newFailure) {

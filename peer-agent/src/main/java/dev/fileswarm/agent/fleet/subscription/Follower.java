@@ -72,10 +72,9 @@ final class Follower extends FolderWorker {
         if (!SubscribedFolder.isSubscribed(path)) return;
         try (SubscribedFolder folder = open()) {
             context.known().adopt(folder);
-            // A container subscribes at each start, which must not erase the failure that ends its crash loop.
-            boolean wasSwitching = folder.state().pending() != null;
+
             new Activation(folder, subscription, hook, context.notices()).resume();
-            if (isRetry && !wasSwitching) folder.save(folder.state().failed(null));
+            if (isRetry) folder.save(folder.state().retried());
         } catch (AgentException | IOException | CancellationException e) {
             log.info("{} is not recovered yet: {}", path, e.getMessage()); // the first goal tries again, and reports
         }
@@ -229,6 +228,10 @@ final class Follower extends FolderWorker {
     private boolean showsFailure(Goal goal) {
         FolderRecord.Failure held = failure;
         if (held == null || !held.holdsFor(goal, subscription)) return false;
+        if (held.includesRevert()) status.showReady(goal, null);
+        else if (held.fatal() != null)
+            status.showReady(
+                    goal, LiveVersion.in(path).filter(goal::fallsBackTo).orElse(null));
         status.show(goal, SubscriberProgress.failed(held.explanation()));
         return true;
     }

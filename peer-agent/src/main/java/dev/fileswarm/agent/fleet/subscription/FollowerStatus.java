@@ -129,7 +129,7 @@ final class FollowerStatus {
         hookVersion = version;
     }
 
-    synchronized void showReady(Goal pursued, long lastGood) {
+    synchronized void showReady(Goal pursued, @Nullable Long lastGood) {
         if (goal != null && goal.isSameTry(pursued)) readyVersion = lastGood;
     }
 
@@ -198,6 +198,14 @@ final class FollowerStatus {
         return isStopping ? Optional.empty() : Optional.ofNullable(goal);
     }
 
+    /** Waits for any goal, without taking it up. */
+    synchronized Optional<Goal> peekGoal(Duration timeout) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        while (!isStopping && goal == null && deadlineNanos - System.nanoTime() > 0)
+            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+        return Optional.ofNullable(goal);
+    }
+
     synchronized boolean isNewest(Goal pursued) {
         return !isStopping && pursued.equals(goal);
     }
@@ -237,12 +245,16 @@ final class FollowerStatus {
     }
 
     synchronized Snapshot snapshot() {
+        boolean staysOnLastGood = goal != null
+                && refused == null
+                && hookVersion == null
+                && (!goal.maySwitch() || progress.state() == SubscriberProgress.State.FAILED);
         return new Snapshot(
                 goal,
                 refused,
                 refused == null ? progress : SubscriberProgress.failed(refusal),
                 leftovers,
                 importedBytes,
-                goal == null || goal.maySwitch() ? null : readyVersion);
+                staysOnLastGood ? readyVersion : null);
     }
 }

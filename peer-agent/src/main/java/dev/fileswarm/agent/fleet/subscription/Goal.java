@@ -53,6 +53,11 @@ record Goal(
         return maySwitch && phase.equals("canary");
     }
 
+    /** Whether the rollout is not released, and this is its last good version. */
+    boolean fallsBackTo(long number) {
+        return !phase.equals("released") && Long.toString(number).equals(attributes.get(SignedTag.PREVIOUS));
+    }
+
     boolean isInBatches() {
         return attributes.containsKey("batch");
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs a subscription's command after a switch. What the publisher chose reaches the command only as environment variables. */
 final class Hook {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** How long an interrupted hook waits for the tracker before it runs again. */
+    private static final Duration GOAL_TIMEOUT = Duration.ofSeconds(10);
 
     // How long a failed hook waits to see whether the agent is being stopped too.
     private static final Duration GRACE = Duration.ofMillis(300);
@@ -65,6 +69,21 @@ final class Hook {
         } finally {
             status.showHook(null);
         }
+    }
+
+    /** Why an interrupted run must not be repeated; empty if it may. */
+    Optional<String> whyNotRepeated(FolderRecord.Switch change) throws InterruptedException {
+        if (subscription.onUpdate() == null) return Optional.empty();
+        if (change.wasResumed() != null)
+            return Optional.of(
+                    "the hook was interrupted twice, so the version may have ended the agent or its machine; only rollout retry or other options try it again");
+        Optional<Goal> known = status.peekGoal(GOAL_TIMEOUT);
+        if (status.isStopping()) throw new CancellationException("the subscription stops");
+        return known.filter(goal -> goal.undoes(change)
+                        || (goal.isHalted()
+                                && Objects.equals(change.to(), goal.version().number())))
+                .map(goal -> "the hook was interrupted, and is not repeated after a "
+                        + (goal.isHalted() ? "halt" : "rollback"));
     }
 
     private HookProcess start(String command, SubscribedFolder folder, long version, @Nullable Long former, HookLog log)

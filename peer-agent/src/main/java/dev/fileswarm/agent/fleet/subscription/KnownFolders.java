@@ -59,11 +59,10 @@ final class KnownFolders {
         return inherited.contains(folder);
     }
 
-    /** Discards what another home has recorded about its hook. An unfinished switch stays, and runs the hook when it is resumed. */
+    /** Discards what another home has recorded about its hook. */
     void adopt(SubscribedFolder folder) throws IOException {
         if (!isInherited(folder.path())) return;
-        if (folder.state().pending() == null)
-            folder.save(folder.state().failed(null).liveAt(null));
+        folder.save(folder.state().adopted());
         inherited.remove(folder.path());
     }
 

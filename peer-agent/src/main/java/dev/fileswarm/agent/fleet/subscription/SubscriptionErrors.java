@@ -54,7 +54,8 @@ final class SubscriptionErrors {
                 ErrorCode.SUBSCRIPTION_CONFLICT,
                 "this machine already keeps " + existing.reference() + " in " + existing.folder(),
                 Advice.of("a tag has one folder, and a folder one artifact; to change that, first run: ")
-                        .command("unsubscribe " + ShellWord.of(existing.reference())));
+                        .command("unsubscribe "
+                                + ShellWord.of(existing.archive() ? existing.folder() : existing.reference())));
     }
 
     /** Takes the word by which {@code unsubscribe} finds the hidden subscription. */

@@ -3,10 +3,16 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionsService;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hook of v2 never returns. */
+@Tag("slow")
 class InterruptedHooksTest extends SubscriberFixture {
     @BeforeEach
     void hangInTheHook() throws Exception {
@@ -40,5 +46,35 @@ class InterruptedHooksTest extends SubscriberFixture {
         await(State.LIVE, 1);
         assertThat(hookRuns()).containsExactly("v1", "v2 v1", "v1 v2");
         assertThat(agents.running("ben").lines).anyMatch(line -> line.contains("ended by a rollback"));
+    }
+
+    @Test
+    void a_container_that_subscribes_at_each_start_leaves_its_crash_loop() throws Exception {
+        tracker.assign(APP, "canary", 0, true);
+        restartBen();
+        TestAgent.until("the second run", () -> hookRuns().size() == 3);
+        restartBen();
+        Subscription subscription = await(State.FAILED, 2).subscription();
+
+        ben().subscribe(subscription);
+        assertThat(await(State.FAILED, 2).readyVersion()).isOne();
+
+        agents.stop("ben");
+        SubscriptionsService newHome = agents.agent("carla").subscriptions();
+        newHome.subscribe(subscription);
+        TestAgent.until("readiness", () -> newHome.list().getFirst().readyVersion() != null);
+        assertThat(hookRuns()).containsExactly("v1", "v2 v1", "v2 v1", "v1 v2", "v1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_hook_is_not_repeated_after_a_rollback_or_a_halt(boolean isRollback) throws Exception {
+        agents.stop("ben");
+        if (isRollback) agents.agent("anna").trees().tag(APP + ":v1", "latest", false);
+        tracker.assign(APP, isRollback ? "released" : "halted", 0, isRollback);
+        agents.agent("ben").goOn();
+
+        await(status -> status.progress().state() == (isRollback ? State.LIVE : State.FAILED));
+        assertThat(hookRuns()).containsExactly("v1", "v2 v1", "v1 v2");
     }
 }

@@ -94,6 +94,10 @@ final class RolloutFailures {
                 .filter(state -> state != State.LIVE && !late.in(state).isEmpty())
                 .map(state -> state + ": " + RolloutSnapshot.names(late.in(state)))
                 .collect(Collectors.joining("; "));
+        List<Subscriber> explained = late.subscribers().stream()
+                .filter(one -> one.online() && one.reason() != null)
+                .toList();
+        if (!explained.isEmpty()) why += "\n    " + reasons(explained);
         return CommandFailure.failed(
                 TIMED_OUT, after(timeout) + snapshot.liveSentence(), why.isEmpty() ? null : why, nextStep(snapshot));
     }

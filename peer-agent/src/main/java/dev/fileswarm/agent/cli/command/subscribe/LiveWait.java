@@ -82,7 +82,7 @@ final class LiveWait {
     }
 
     private static void requireNotFailed(SubscriptionStatus status) {
-        if (status.progress().state() != State.FAILED) return;
+        if (status.progress().state() != State.FAILED || status.readyVersion() != null) return;
         throw CommandFailure.failed(
                 "update-failed",
                 "cannot update " + status.folder(),
@@ -116,7 +116,10 @@ final class LiveWait {
             return;
         }
         output.done(status.artifact() + " is live at v" + status.liveVersion() + " in " + status.folder() + "/current");
-        if (status.progress().state() != State.LIVE)
+        if (status.progress().state() == State.FAILED)
+            output.warn(Advice.of("that is the last good version; v" + status.wantedVersion() + " has failed here: ")
+                    .and(status.progress().explanation()));
+        else if (status.progress().state() != State.LIVE)
             output.note(Advice.of("that is the last good version; v" + status.wantedVersion()
                             + " is not released yet, and follows in this machine's turn: ")
                     .command("rollout status " + ShellWord.of(status.artifact())));

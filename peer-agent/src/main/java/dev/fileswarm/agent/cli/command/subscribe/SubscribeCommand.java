@@ -130,7 +130,11 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     String.valueOf(e.getMessage()),
-                    Advice.of("for example: ").command("subscribe anna/model:stable --into /srv/model"));
+                    Advice.of("for example: ")
+                            .command(
+                                    archive
+                                            ? "subscribe anna/model --archive --into /srv/archive"
+                                            : "subscribe anna/model:stable --into /srv/model"));
         }
     }
 
