@@ -87,6 +87,7 @@ class CampaignTest {
         /** Where nothing is wrong with a request, it gets somewhere, sooner or later: not all is refused at the door. */
         private void succeedOnce(ContractCheck.Operation operation, AtomicInteger next) {
             for (int i = 0; i < MAX_TRIES && !hasSucceeded(operation); i++) {
+                if (i == MAX_TRIES / 2) world.renewPeers();
                 int index = next.getAndIncrement();
                 send(index, random(index), operation, 0);
             }

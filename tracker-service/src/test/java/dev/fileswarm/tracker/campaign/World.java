@@ -3,7 +3,6 @@ package dev.fileswarm.tracker.campaign;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
-import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
@@ -108,6 +107,11 @@ final class World {
         }
     }
 
+    /** Replaces every peer, since earlier requests may have removed what an operation needs. */
+    void renewPeers() {
+        for (int i = 0; i < peerCount(); i++) replace(i, peer(i).token());
+    }
+
     /** A peer that offers something. */
     private TestPeer provided() {
         TestPeer peer = registerUnnamed();
@@ -128,8 +132,11 @@ final class World {
         peer.api()
                 .put(TestVersion.path(peer.name(), PRIVATE_ARTIFACT) + "/readers/@gpu")
                 .is(200);
-        // So that rollouts have subscribers.
-        TestRollout.subscribe(peer, peer.name() + "/*:latest").is(204);
+        // So that rollouts have subscribers, and artifacts have archives.
+        List<Object> own = List.of(Api.body("owner", peer.name(), "tag", "latest"));
+        peer.api()
+                .send("PUT", "/api/v1/subscriptions", Api.body("items", own, "archives", own))
+                .is(204);
         // So that there are blocks to lift.
         TestPeer first = firstPeer();
         if (first != null) peer.api().put("/api/v1/blocks/" + first.name());
