@@ -160,7 +160,10 @@ final class RequestMaker {
             return fitting(parameter.path("schema"), name);
         return switch (name) {
             case "owner" -> caller < 0 ? world.name() : world.peer(caller).name();
-            case "name" -> operation.path().matches(".*/(readers|grants).*") ? World.PRIVATE_ARTIFACT : World.ARTIFACT;
+            case "name" ->
+                operation.path().matches(".*/(readers|reader-confirmations|grants).*")
+                        ? World.PRIVATE_ARTIFACT
+                        : World.ARTIFACT;
             case "reader" -> "@gpu";
             case "tag" -> "latest";
             default -> "1";
