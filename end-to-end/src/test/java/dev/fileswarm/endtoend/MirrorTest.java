@@ -401,7 +401,7 @@ class MirrorTest {
 
     @Test
     void a_fingerprint_decides_before_the_first_contact_and_mistakes_are_reported() throws Exception {
-        hub.add("org/pinned", Map.of("model.bin", bytes("mirrored")));
+        hub.add("org/fingerprinted", Map.of("model.bin", bytes("mirrored")));
         hub.add("else/imported", Map.of("model.bin", bytes("imported")));
         Fileswarm mirror = hub.usedBy(network.home("mi-anna"));
         mirror.run("import", "hf://else/imported").expect(0);
@@ -419,14 +419,14 @@ class MirrorTest {
             Gateway gateway = new Gateway(home, trust, "--trust=mi-typo");
             gateway.agent.await("trusts mi-typo, but no machine");
             if (trust.equals(right)) {
-                assertThat(gateway.text(weights("org/pinned"))).isEqualTo("mirrored");
+                assertThat(gateway.text(weights("org/fingerprinted"))).isEqualTo("mirrored");
                 assertThat(gateway.text(weights("else/imported"))).isEqualTo("imported");
             } else {
                 assertThat(home.run("gateway", "--port=0", trust, "--trust=mi-typo")
                                 .expect(0)
                                 .err())
                         .contains("does not have the fingerprint");
-                gateway.awaitFailure(502, "does not have the fingerprint", weights("org/pinned"));
+                gateway.awaitFailure(502, "does not have the fingerprint", weights("org/fingerprinted"));
                 gateway.awaitFailure(502, "does not have the fingerprint", weights("else/imported"));
             }
             gateway.agent.stop();
