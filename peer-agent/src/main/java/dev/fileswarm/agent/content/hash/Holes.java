@@ -1,9 +1,8 @@
 package dev.fileswarm.agent.content.hash;
 
 import dev.fileswarm.agent.base.libc.Libc;
+import dev.fileswarm.agent.base.libc.NativeFile;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
@@ -58,26 +57,18 @@ public final class Holes {
         };
     }
 
-    /** Linked on first use. Opens with {@code fopen}, since {@code open} is variadic. */
+    /** Linked on first use. */
     private static final class Native {
         private static final int SEEK_END = 2;
         private static final int SEEK_DATA = 3;
         private static final int SEEK_HOLE = 4;
 
-        private static final MethodHandle FOPEN =
-                Libc.link("fopen", ValueLayout.ADDRESS, ValueLayout.ADDRESS, ValueLayout.ADDRESS);
-        private static final MethodHandle FILENO = Libc.link("fileno", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
-        private static final MethodHandle FCLOSE = Libc.link("fclose", ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
         private static final MethodHandle LSEEK = Libc.link(
                 "lseek", ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
 
         static NavigableMap<Long, Long> holesOf(Path file) {
-            try (Arena arena = Arena.ofConfined()) {
-                MemorySegment stream = (MemorySegment)
-                        FOPEN.invokeExact(arena.allocateFrom(file.toString()), arena.allocateFrom("re"));
-                if (stream.address() == 0) return new TreeMap<>();
-                NavigableMap<Long, Long> holes = holesOf((int) FILENO.invokeExact(stream));
-                return (int) FCLOSE.invokeExact(stream) == 0 ? holes : new TreeMap<>();
+            try (NativeFile open = NativeFile.open(file, "re")) {
+                return open == null ? new TreeMap<>() : holesOf(open.descriptor());
             } catch (Throwable e) {
                 throw new IllegalStateException("lseek(2) could not be called", e);
             }

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 final class PreviousScan implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(PreviousScan.class);
 
+    private final Path cutList;
     private final TreeIndex index;
     private final BlockHashFile blockHashes;
     private final FileIdentityTable identities;
@@ -31,7 +33,9 @@ final class PreviousScan implements Closeable {
     private final Iterator<Segment> segments;
     private @Nullable Segment current;
 
-    private PreviousScan(TreeIndex index, BlockHashFile blockHashes, FileIdentityTable identities, BitSet keyless) {
+    private PreviousScan(
+            Path cutList, TreeIndex index, BlockHashFile blockHashes, FileIdentityTable identities, BitSet keyless) {
+        this.cutList = cutList;
         this.index = index;
         this.blockHashes = blockHashes;
         this.identities = identities;
@@ -54,13 +58,26 @@ final class PreviousScan implements Closeable {
             BitSet keyless = Files.exists(metadata.keyless())
                     ? BitSet.valueOf(Files.readAllBytes(metadata.keyless()))
                     : new BitSet();
-            return new PreviousScan(index, blockHashes, FileIdentityTable.openReadOnly(metadata.identities()), keyless);
+            return new PreviousScan(
+                    metadata.cuts(),
+                    index,
+                    blockHashes,
+                    FileIdentityTable.openReadOnly(metadata.identities()),
+                    keyless);
         } catch (IOException e) {
             log.info("reading all files, since the scan in {} is unusable: {}", metadata.folder(), e.toString());
             if (index != null) index.close();
             if (blockHashes != null) blockHashes.close();
             return null;
         }
+    }
+
+    TreeIndex index() {
+        return index;
+    }
+
+    Path cutList() {
+        return cutList;
     }
 
     BlockHashFile blockHashes() {

@@ -2,10 +2,13 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.tree.TreeId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tree that a scan made.
  *
+ * @param cuts the id of the cut list; null if none was written
  * @param bytesRead the bytes that were hashed, as opposed to known from the previous scan
  */
-public record ScanResult(TreeId id, ContentId body, long bytesRead, ScanSummary summary) {}
+public record ScanResult(
+        TreeId id, ContentId body, @Nullable ContentId cuts, long bytesRead, ScanSummary summary) {}

@@ -5,7 +5,6 @@ import static dev.fileswarm.agent.base.model.ChunkLayout.BLOCK_BYTES;
 import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.hash.BatchHasher;
 import dev.fileswarm.agent.content.hash.BlockHasher;
-import dev.fileswarm.agent.content.hash.Holes;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.Segment;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -37,8 +36,8 @@ final class SegmentHasher {
         this.fileRoots = fileRoots;
     }
 
-    /** Reads each file once and hashes it twice, since its own blocks are not aligned with the body's. */
-    void hashPack(Segment pack) throws IOException {
+    /** Reads each file once and hashes it twice, since its own blocks are not aligned with the body's. Returns the files' roots. */
+    List<Digest> hashPack(Segment pack) throws IOException {
         nextBlock = pack.firstBlock();
         for (TreeEntry.File file : pack.files()) {
             try (SourceFiles.OpenFile in = files.open(file)) {
@@ -51,8 +50,10 @@ final class SegmentHasher {
                         (int) file.sizeBytes());
             }
         }
-        storeRoots(pack, fileHasher.finish());
+        List<Digest> roots = fileHasher.finish();
+        storeRoots(pack, roots);
         flush(pack.paddingBytes());
+        return roots;
     }
 
     private void append(ByteBuffer bytes) throws IOException {
@@ -80,29 +81,26 @@ final class SegmentHasher {
         fileRoots.write(firstNumber, run.toByteArray());
     }
 
-    /** Hashes whole blocks of a large file, counted from the file's start. */
-    void hashBlocks(Segment large, Holes holes, long firstBlock, int count) throws IOException {
-        byte[] hashes = new byte[count * Digest.BYTES];
-        try (SourceFiles.OpenFile in = files.open(large.files().getFirst());
-                BlockHasher hasher = BlockHasher.borrow()) {
-            hasher.hash(holes.addTo(in), firstBlock * BLOCK_BYTES, (long) count * BLOCK_BYTES, hashes);
-        }
-        blockHashes.write(large.firstBlock() + firstBlock, hashes);
-    }
-
-    /** Completes a large file whose whole blocks are hashed, and returns the number of bytes read for that. */
-    int hashTail(Segment large) throws IOException {
+    /** Reads the bytes after the last whole block of a large file. */
+    byte[] readTail(Segment large) throws IOException {
         TreeEntry.File file = large.files().getFirst();
         byte[] tail = new byte[(int) (file.sizeBytes() % BLOCK_BYTES)];
         try (SourceFiles.OpenFile in = files.open(file)) {
             in.read(ByteBuffer.wrap(tail), file.sizeBytes() - tail.length);
         }
+        return tail;
+    }
+
+    /** Completes a large file whose whole blocks are hashed, and returns its root. */
+    Digest hashTail(Segment large, byte[] tail) throws IOException {
+        TreeEntry.File file = large.files().getFirst();
         files.requireUnchanged(file);
         buffer.put(tail);
         nextBlock = large.firstBlock() + file.sizeBytes() / BLOCK_BYTES;
         flush(large.paddingBytes());
-        fileRoots.write(file.number(), blockHashes.fileRoot(file, tail).toBytes());
-        return tail.length;
+        Digest root = blockHashes.fileRoot(file, tail);
+        fileRoots.write(file.number(), root.toBytes());
+        return root;
     }
 
     /** Pads the buffer, stores its block hashes and empties it. */

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.cuts.CutListWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,20 +52,45 @@ public final class TreeScanner {
     public static ScanResult scan(
             Path source, ScanOptions options, TreeMetadata into, @Nullable TreeMetadata previous, HashProgress progress)
             throws IOException, InterruptedException {
+        return new TreeScanner(Source.resolve(source), options, into)
+                .scanOrCleanUp(previous, /* withCuts= */ false, null, progress);
+    }
+
+    /**
+     * As {@link #scan}, and writes the cut list and a snapshot from the same read. The caller syncs both, or deletes the snapshot after a
+     * failure.
+     */
+    public static ScanResult scanForPush(
+            Path source,
+            ScanOptions options,
+            TreeMetadata into,
+            @Nullable TreeMetadata previous,
+            @Nullable SnapshotTarget snapshot,
+            HashProgress progress)
+            throws IOException, InterruptedException {
+        return new TreeScanner(Source.resolve(source), options, into)
+                .scanOrCleanUp(previous, /* withCuts= */ true, snapshot, progress);
+    }
+
+    private ScanResult scanOrCleanUp(
+            @Nullable TreeMetadata previous, boolean withCuts, @Nullable SnapshotTarget target, HashProgress progress)
+            throws IOException, InterruptedException {
         if (into.equals(previous)) throw new IllegalArgumentException("a scan cannot overwrite the one it builds on");
-        TreeScanner scanner = new TreeScanner(Source.resolve(source), options, into);
-        scanner.deleteDrafts();
-        scanner.deleteMetadata();
+        deleteDrafts();
+        deleteMetadata();
         boolean isComplete = false;
-        try (PreviousScan cache = previous == null || options.rehash() ? null : PreviousScan.open(previous)) {
-            ScanResult result = scanner.scan(cache, progress);
+        try (PreviousScan cache = previous == null || options.rehash() ? null : PreviousScan.open(previous);
+                CutListWriter cuts = withCuts ? new CutListWriter(into.cuts()) : null;
+                SnapshotWriter snapshot = target == null ? null : new SnapshotWriter(source, target)) {
+            if (cuts != null && cache != null) cuts.buildOn(cache.cutList(), cache.index());
+            ScanResult result = runPasses(cache, cuts, snapshot, progress);
             isComplete = true;
             return result;
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {
-            scanner.deleteDrafts();
-            if (!isComplete) scanner.deleteMetadata();
+            deleteDrafts();
+            if (!isComplete) deleteMetadata();
         }
     }
 
@@ -100,7 +126,11 @@ public final class TreeScanner {
         }
     }
 
-    private ScanResult scan(@Nullable PreviousScan previous, HashProgress progress)
+    private ScanResult runPasses(
+            @Nullable PreviousScan previous,
+            @Nullable CutListWriter cuts,
+            @Nullable SnapshotWriter snapshot,
+            HashProgress progress)
             throws IOException, InterruptedException {
         try (FileIdentityTable identities = FileIdentityTable.open(into.identities());
                 BlockHashFile blockHashes = BlockHashFile.open(into.blockHashes());
@@ -112,13 +142,16 @@ public final class TreeScanner {
                 ScanSummary summary = listing.review(draft);
                 Thread.sleep(listing.timestamps().delay(Instant.now()));
                 SourceFiles files = new SourceFiles(source, identities);
-                long bytesRead = new BodyHashing(draft, files, blockHashes, fileRoots, previous, progress).run();
+                if (snapshot != null) snapshot.createSkeleton(draft);
+                ScanOutputs outputs = new ScanOutputs(blockHashes, fileRoots, cuts, snapshot);
+                long bytesRead = new BodyHashing(draft, files, outputs, previous, progress).run();
+                ContentId cutList = cuts == null ? null : cuts.finish(draft).orElse(null);
                 Digest bodyRoot = blockHashes.bodyRoot(draft.body().sizeBytes());
                 identities.sync();
                 blockHashes.sync();
                 writeIndex(draft, files, fileRoots, bodyRoot);
                 ContentId body = new ContentId(bodyRoot, draft.body().layout());
-                return new ScanResult(TreeId.of(into.index()), body, bytesRead, summary);
+                return new ScanResult(TreeId.of(into.index()), body, cutList, bytesRead, summary);
             }
         }
     }
@@ -155,5 +188,6 @@ public final class TreeScanner {
         Files.deleteIfExists(into.blockHashes());
         Files.deleteIfExists(into.identities());
         Files.deleteIfExists(into.keyless());
+        Files.deleteIfExists(into.cuts());
     }
 }

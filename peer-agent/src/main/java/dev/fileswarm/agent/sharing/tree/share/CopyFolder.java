@@ -120,14 +120,12 @@ record CopyFolder(Path path) {
 
     /** Makes the metadata durable, before the record refers to it. */
     void sync() throws IOException {
-        for (Path file : List.of(
-                metadata().index(),
-                metadata().blockHashes(),
-                metadata().identities(),
-                metadata().cuts(),
-                manifestFile())) {
-            if (file.equals(metadata().cuts()) && !Files.exists(file)) continue;
+        for (Path file :
+                List.of(metadata().index(), metadata().blockHashes(), metadata().identities(), manifestFile())) {
             SteadyFile.sync(file);
+        }
+        for (Path optional : List.of(metadata().cuts(), snapshotIdentities())) {
+            if (Files.exists(optional)) SteadyFile.sync(optional);
         }
         PlainFiles.forceFolder(path);
     }

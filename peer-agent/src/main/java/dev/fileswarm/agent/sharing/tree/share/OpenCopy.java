@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.BlockHasher;
+import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.BodyRange;
@@ -91,6 +92,20 @@ final class OpenCopy implements Closeable {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Creates a hard link to a file that is unchanged, and returns the identity that both names have from now on. */
+    Optional<FileIdentity> tryLink(TreeEntry.File file, Path link) throws IOException {
+        Optional<Path> path = findUnchanged(file);
+        if (path.isEmpty()) return Optional.empty();
+        // The link changes the ctime, which must not make this copy hash the file again.
+        FileIdentity identity = identities.get(file.number()).orElseThrow().withoutChangeTime();
+        identities.put(file.number(), identity);
+        return Placement.tryLink(link, path.get()) ? Optional.of(identity) : Optional.empty();
+    }
+
+    void syncIdentities() throws IOException {
+        identities.sync();
     }
 
     boolean isRecorded(TreeEntry.File file, FileIdentity identity) throws IOException {

@@ -134,8 +134,16 @@ final class SharedTree implements ContentSource {
         return Optional.ofNullable(changedFile);
     }
 
+    boolean isDoubted() {
+        return isDoubted;
+    }
+
+    CopyHandle.Lease open() throws IOException {
+        return handle.lease();
+    }
+
     LeasedCopy lease() throws IOException {
-        return new LeasedCopy(this, handle.lease());
+        return new LeasedCopy(this, open());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.service.AgentException;
@@ -111,6 +112,16 @@ public final class SharedTrees implements AutoCloseable {
                         && tree.copy().heldChunks() == null)
                 .max(Comparator.comparingLong(tree -> tree.copy().version()))
                 .map(tree -> tree.folder().metadata());
+    }
+
+    /** The snapshot most likely to have files of a push: the newest of an artifact of that name, or else of that path. */
+    Optional<SharedTree> newestSnapshot(ArtifactName name, Path path) {
+        Predicate<SharedTree> hasName = tree -> tree.copy().artifact().endsWith("/" + name.value());
+        return served.stream()
+                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.SNAPSHOT)
+                .filter(hasName.or(tree -> tree.copy().path().equals(path.toString())))
+                .max(Comparator.comparing(hasName::test)
+                        .thenComparingLong(tree -> tree.copy().version()));
     }
 
     /** Returns the records of the private copies. */

@@ -8,7 +8,6 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
-import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
@@ -17,7 +16,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
-import dev.fileswarm.agent.content.tree.scan.Snapshots;
+import dev.fileswarm.agent.content.tree.scan.SnapshotTarget;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.content.tree.staging.DiskSync;
 import dev.fileswarm.agent.service.AgentEvent;
@@ -36,11 +35,8 @@ import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.swarm.serve.OwnFiles;
-import dev.fileswarm.agent.swarm.tree.reuse.CutListWriter;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
@@ -85,18 +81,20 @@ public final class TreePublisher {
         try {
             HashProgress progress = new HashingEvents(target.name().value(), listener);
             TreeMetadata previous = trees.metadataAt(source).orElse(null);
-            ScanResult scan = TreeScanner.scan(source, options, folder.metadata(), previous, progress);
+            boolean isMoved = request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
+            ScanResult scan = request.snapshot() && !isMoved
+                    ? scanWithSnapshot(source, target, options, folder, previous, progress)
+                    : TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
             ScanSummary summary = scan.summary();
             String warning = shrinkGuard.check(request, summary);
             PushWarnings.report(
                     request, summary, salt.isPresent(), warning, text -> listener.on(new AgentEvent.Warning(text)));
-            ContentId cuts = writeCutList(source, folder, request.rehash() ? null : previous, progress);
+            ContentId cuts = scan.cuts();
             try (BlockHashFile blockHashes =
                     BlockHashFile.openReadOnly(folder.metadata().blockHashes())) {
                 folder.writeManifest(blockHashes.manifest(scan.body()));
             }
-            boolean isMoved = request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
-            if (request.snapshot() && !isMoved) takeSnapshot(source, folder);
+
             Map<String, String> attributes = new HashMap<>(request.attributes());
             salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));
             if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
@@ -141,17 +139,6 @@ public final class TreePublisher {
         return removed;
     }
 
-    private static @Nullable ContentId writeCutList(
-            Path source, CopyFolder folder, @Nullable TreeMetadata previous, HashProgress progress)
-            throws IOException, InterruptedException {
-        try {
-            return CutListWriter.write(source, folder.metadata(), previous, progress)
-                    .orElse(null);
-        } catch (EOFException | NoSuchFileException e) {
-            throw ScanException.changed(source);
-        }
-    }
-
     private static PushTarget parseTarget(String name) throws AgentException {
         return UserInput.parse(
                 () -> PushTarget.parse(name),
@@ -184,15 +171,25 @@ public final class TreePublisher {
         }
     }
 
-    /** Copies the source into the home. */
-    private static void takeSnapshot(Path source, CopyFolder folder) throws IOException, InterruptedException {
-        TreeMetadata metadata = folder.metadata();
-
-        try (TreeIndex index = TreeIndex.open(metadata.index());
-                FileIdentityTable scanned = FileIdentityTable.openReadOnly(metadata.identities());
-                FileIdentityTable copied = FileIdentityTable.open(folder.snapshotIdentities())) {
-            Snapshots.copy(index, source, folder.snapshot(), scanned, copied);
-            DiskSync.sync(folder.snapshot(), index, PathFilter.ALL);
+    /** Scans the source, and makes a durable copy of it in the home. */
+    private ScanResult scanWithSnapshot(
+            Path source,
+            PushTarget target,
+            ScanOptions options,
+            CopyFolder folder,
+            @Nullable TreeMetadata previous,
+            HashProgress progress)
+            throws IOException, InterruptedException {
+        Optional<SharedTree> earlier =
+                options.rehash() ? Optional.empty() : trees.newestSnapshot(target.name(), source);
+        try (SnapshotBase base = earlier.flatMap(SnapshotBase::open).orElse(null)) {
+            SnapshotTarget snapshot = new SnapshotTarget(
+                    folder.snapshot(), folder.snapshotIdentities(), base == null ? SnapshotTarget.Base.NONE : base);
+            ScanResult scan = TreeScanner.scanForPush(source, options, folder.metadata(), previous, snapshot, progress);
+            try (TreeIndex index = TreeIndex.open(folder.metadata().index())) {
+                DiskSync.sync(folder.snapshot(), index, PathFilter.ALL);
+            }
+            return scan;
         } catch (ScanException e) {
             throw e;
         } catch (IOException e) {

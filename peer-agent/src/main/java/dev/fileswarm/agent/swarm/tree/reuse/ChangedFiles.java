@@ -2,11 +2,19 @@ package dev.fileswarm.agent.swarm.tree.reuse;
 
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.hash.Holes;
 import dev.fileswarm.agent.content.hash.ParallelTasks;
 import dev.fileswarm.agent.content.hash.ProgressCounter;
+import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.cuts.Chunker;
+import dev.fileswarm.agent.content.tree.cuts.CutList;
+import dev.fileswarm.agent.content.tree.cuts.Span;
+import dev.fileswarm.agent.content.tree.cuts.SpanReader;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +61,7 @@ final class ChangedFiles {
         LongStream.Builder fingerprints = LongStream.builder();
         AtomicLong count = new AtomicLong();
         try {
-            CutList.read(cutList, index, (file, offset, length, fingerprint, _) -> {
+            CutList.read(cutList, index, (file, offset, length, fingerprint) -> {
                 if (!isChanged.test(file.number()) || count.incrementAndGet() > MAX_PIECES) return;
                 starts.add(file.bodyOffset() + offset);
                 ends.add(file.bodyOffset() + offset + length);
@@ -80,7 +89,7 @@ final class ChangedFiles {
         }
         if (listed.isEmpty()) return Set.of();
         try {
-            CutList.read(list, tree.index(), (file, offset, _, fingerprint, _) -> {
+            CutList.read(list, tree.index(), (file, offset, _, fingerprint) -> {
                 LocalFile source = listed.get(file.number());
                 if (source != null) locations.offer(fingerprint, source, offset);
             });
@@ -93,28 +102,39 @@ final class ChangedFiles {
 
     /** Cuts the files on every core, and records where the pieces are. A file that cannot be read is skipped. */
     void searchIn(Collection<Path> candidates, HashProgress listener) throws IOException, InterruptedException {
-        if (locations.isComplete()) return;
-        List<Chunker.Span> spans = candidates.stream()
-                .flatMap(file -> Chunker.Span.allOf(file, file.toFile().length()))
-                .toList();
+        if (locations.isComplete() || candidates.isEmpty()) return;
+        List<FileSpan> spans = candidates.stream().flatMap(FileSpan::allOf).toList();
         long totalBytes =
-                spans.stream().mapToLong(span -> span.end() - span.start()).sum();
+                spans.stream().mapToLong(part -> part.span().lengthBytes()).sum();
         ProgressCounter progress = new ProgressCounter(totalBytes, listener);
-        ParallelTasks.run("cut", spans.iterator(), () -> {
-            Chunker chunker = new Chunker();
-            return span -> {
-                searchIn(span, chunker);
-                progress.add(span.end() - span.start());
-            };
-        });
+        try (Arena buffers = Arena.ofShared()) {
+            ParallelTasks.run("cut", spans.iterator(), () -> {
+                ByteBuffer buffer = buffers.allocate(SpanReader.WINDOW_BYTES).asByteBuffer();
+                return part -> {
+                    searchIn(part, buffer);
+                    progress.add(part.span().lengthBytes());
+                };
+            });
+        }
     }
 
-    private void searchIn(Chunker.Span span, Chunker chunker) {
-        BlockReader source = new LocalFile(span.file());
-        try {
-            chunker.cut(span, (offset, _, fingerprint) -> locations.offer(fingerprint, source, offset));
+    private record FileSpan(Path file, Holes holes, Span span) {
+        static Stream<FileSpan> allOf(Path file) {
+            long sizeBytes = file.toFile().length();
+            Holes holes = Holes.of(file, sizeBytes);
+            return Span.allOf(sizeBytes).stream().map(span -> new FileSpan(file, holes, span));
+        }
+    }
+
+    private void searchIn(FileSpan part, ByteBuffer buffer) {
+        BlockReader source = new LocalFile(part.file());
+        Chunker chunker =
+                new Chunker(part.span(), (offset, _, fingerprint) -> locations.offer(fingerprint, source, offset));
+        try (SteadyFile file = SteadyFile.openForReading(part.file())) {
+            SpanReader reader = new SpanReader(part.holes().addTo(file::read), part.span(), chunker);
+            while (reader.hasNext()) reader.next(buffer);
         } catch (IOException e) {
-            log.info("{} is not reused: {}", span.file(), e.toString());
+            log.info("{} is not reused: {}", part.file(), e.toString());
         }
     }
 

@@ -3,17 +3,19 @@ package dev.fileswarm.agent.swarm.tree.reuse;
 import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.HashProgress;
-import dev.fileswarm.agent.content.hash.Holes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.cuts.Chunker;
+import dev.fileswarm.agent.content.tree.cuts.Span;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.content.tree.staging.KeptFiles;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,18 +33,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CutListTest {
     private static final int MIB = 1 << 20;
+    private static final byte[] HEADER = "FSCUTS\1".getBytes(StandardCharsets.US_ASCII);
 
     @TempDir
     Path folder;
 
-    private static List<String> piecesOf(Chunker.Span span) throws IOException {
-        List<String> pieces = new ArrayList<>();
-        new Chunker().cut(span, (_, length, fingerprint) -> pieces.add("%d %016x".formatted(length, fingerprint)));
-        return pieces;
+    private static List<String> piecesOf(byte[] bytes) throws IOException {
+        return piecesOf(bytes, bytes.length);
     }
 
-    private List<String> piecesOf(byte[] bytes) throws IOException {
-        return piecesOf(new Chunker.Span(Files.write(folder.resolve("file"), bytes), Holes.NONE, 0, bytes.length));
+    private static List<String> piecesOf(byte[] bytes, int stepBytes) throws IOException {
+        List<String> pieces = new ArrayList<>();
+        Chunker chunker = new Chunker(
+                new Span(0, bytes.length),
+                (_, length, fingerprint) -> pieces.add("%d %016x".formatted(length, fingerprint)));
+        for (int at = 0; at < bytes.length; at += stepBytes)
+            chunker.update(ByteBuffer.wrap(bytes).slice(at, Math.min(stepBytes, bytes.length - at)));
+        return pieces;
     }
 
     @Test
@@ -66,32 +73,13 @@ class CutListTest {
         assertThat(shifted).hasSizeBetween(1, 3);
     }
 
-    @Test
-    void holes_are_cut_as_if_they_were_read() throws Exception {
-        Path path = folder.resolve("sparse");
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-            file.seek(65 * MIB + 3);
-            file.write(randomBytes(2, 100_000));
-        }
-        long sizeBytes = Files.size(path);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 63, 4_096, 4_097, 12_288, 65_536, 65_537})
+    void pieces_do_not_depend_on_how_the_bytes_arrive(int stepBytes) throws Exception {
+        byte[] bytes = randomBytes(2, MIB);
+        Arrays.fill(bytes, 300_000, 500_000, (byte) 0);
 
-        assertThat(piecesOf(Chunker.Span.allOf(path, sizeBytes).findFirst().orElseThrow()))
-                .isEqualTo(piecesOf(new Chunker.Span(path, Holes.NONE, 0, sizeBytes)));
-    }
-
-    @Test
-    void a_second_list_needs_only_the_new_files() throws Exception {
-        TestTree tree = new TestTree().file("b", randomBytes(3, MIB));
-        TreeMetadata first = tree.writeMetadata(folder.resolve("first"));
-        CutListWriter.write(tree.writeFolder(folder.resolve("v1")), first, null, HashProgress.NONE);
-        Path root = tree.file("a", randomBytes(4, MIB + 1)).writeFolder(folder.resolve("v2"));
-        Optional<ContentId> fresh =
-                CutListWriter.write(root, tree.writeMetadata(folder.resolve("fresh")), null, HashProgress.NONE);
-        Files.delete(root.resolve("b"));
-
-        assertThat(CutListWriter.write(root, tree.writeMetadata(folder.resolve("second")), first, HashProgress.NONE))
-                .isPresent()
-                .isEqualTo(fresh);
+        assertThat(piecesOf(bytes, stepBytes)).isEqualTo(piecesOf(bytes));
     }
 
     @ParameterizedTest
@@ -100,7 +88,7 @@ class CutListTest {
         byte[] bytes = randomBytes(6, 2 * MIB);
         TreeMetadata former = writeVersion("v1", bytes);
         TreeMetadata next = writeVersion("v2", Arrays.copyOfRange(bytes, 1_001, bytes.length));
-        if (!isUsable) Files.write(former.cuts(), CutList.HEADER);
+        if (!isUsable) Files.write(former.cuts(), HEADER);
         AtomicLong readBytes = new AtomicLong();
 
         try (TreeIndex formerIndex = TreeIndex.open(former.index());
@@ -122,8 +110,9 @@ class CutListTest {
 
     private TreeMetadata writeVersion(String name, byte[] bytes) throws Exception {
         TestTree tree = new TestTree().file("a", bytes);
-        TreeMetadata metadata = tree.writeMetadata(folder.resolve(name + "-metadata"));
-        CutListWriter.write(tree.writeFolder(folder.resolve(name)), metadata, null, HashProgress.NONE);
+        TreeMetadata metadata = new TreeMetadata(folder.resolve(name + "-metadata"));
+        TreeScanner.scanForPush(
+                tree.writeFolder(folder.resolve(name)), ScanOptions.DEFAULT, metadata, null, null, HashProgress.NONE);
         return metadata;
     }
 
@@ -137,8 +126,8 @@ class CutListTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 7, 100, 5_000})
     void a_list_that_does_not_fit_its_index_is_ignored(int length) throws Exception {
-        byte[] list = Arrays.copyOf(CutList.HEADER, length);
-        for (int at = CutList.HEADER.length; at < length; at++) list[at] = (byte) 0xEE;
+        byte[] list = Arrays.copyOf(HEADER, length);
+        for (int at = HEADER.length; at < length; at++) list[at] = (byte) 0xEE;
 
         try (TreeIndex index = new TestTree().file("a", randomBytes(5, MIB)).open(folder.resolve("metadata"))) {
             assertThat(ChangedFiles.read(Files.write(folder.resolve("cuts"), list), index, _ -> true))

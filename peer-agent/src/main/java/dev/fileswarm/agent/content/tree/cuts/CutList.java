@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.swarm.tree.reuse;
+package dev.fileswarm.agent.content.tree.cuts;
 
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -18,9 +18,9 @@ public final class CutList {
     static final int PIECE_BYTES = Short.BYTES + Long.BYTES;
 
     /** Hears of the pieces of one file after the other. */
-    interface Visitor {
-        /** Receives a piece whose record is at this position in the list. */
-        void piece(TreeEntry.File file, long fileOffset, int lengthBytes, long fingerprint, long position);
+    public interface Visitor {
+
+        void piece(TreeEntry.File file, long fileOffset, int lengthBytes, long fingerprint);
     }
 
     private CutList() {}
@@ -35,17 +35,27 @@ public final class CutList {
         out.writeLong(fingerprint);
     }
 
+    /** Opens a list at its first record. */
+    static DataInputStream open(Path list) throws IOException {
+        DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(list)));
+        try {
+            if (Arrays.equals(in.readNBytes(HEADER.length), HEADER)) return in;
+            throw new IOException("unknown format of " + list);
+        } catch (IOException e) {
+            in.close();
+            throw e;
+        }
+    }
+
     /** Reads an untrusted list, and fails if it does not fit the index. */
-    static void read(Path list, TreeIndex index, Visitor visitor) throws IOException {
-        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(list)))) {
-            if (!Arrays.equals(in.readNBytes(HEADER.length), HEADER))
-                throw new IOException("unknown format of " + list);
-            long position = HEADER.length;
+    public static void read(Path list, TreeIndex index, Visitor visitor) throws IOException {
+        try (DataInputStream in = open(list)) {
+
             for (TreeEntry.File file : index.largeFiles()) {
-                for (long offset = 0; offset < file.sizeBytes(); position += PIECE_BYTES) {
+                for (long offset = 0; offset < file.sizeBytes(); ) {
                     int length = in.readUnsignedShort() + 1;
                     if (offset + length > file.sizeBytes()) throw new IOException(list + " does not fit its index");
-                    visitor.piece(file, offset, length, in.readLong(), position);
+                    visitor.piece(file, offset, length, in.readLong());
                     offset += length;
                 }
             }

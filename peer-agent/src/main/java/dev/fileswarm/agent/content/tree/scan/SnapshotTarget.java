@@ -1,0 +1,25 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Where a scan writes a copy of the tree.
+ *
+ * @param root must not exist; it becomes a folder, or the file of a single-file tree
+ * @param identities receives the identities of the copies
+ */
+public record SnapshotTarget(Path root, Path identities, Base base) {
+    /** An earlier snapshot, whose files the new one may share. Called from several threads. */
+    @FunctionalInterface
+    public interface Base {
+        Base NONE = (_, _, _) -> Optional.empty();
+
+        /** Creates a hard link to an intact file with the entry's path and mode and this content, and returns the identity to record. */
+        Optional<FileIdentity> tryLink(TreeEntry.File entry, Digest contentRoot, Path link) throws IOException;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.Segment;
+import dev.fileswarm.agent.content.tree.SymbolicLinks;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies a tree while it is scanned, so that editing the source cannot affect what is served. A file is linked from the earlier snapshot
+ * if possible, else cloned, else written. The scan's last pass notices a file that changed meanwhile. Thread-safe.
+ */
+final class SnapshotWriter implements Closeable {
+    private static final Logger log = LoggerFactory.getLogger(SnapshotWriter.class);
+
+    private final Source source;
+    private final SnapshotTarget target;
+    private final FileIdentityTable identities;
+
+    SnapshotWriter(Source source, SnapshotTarget target) throws IOException {
+        if (Files.exists(target.root(), LinkOption.NOFOLLOW_LINKS))
+            throw new FileAlreadyExistsException(target.root().toString());
+        this.source = source;
+        this.target = target;
+        this.identities = FileIdentityTable.open(target.identities());
+    }
+
+    /** Creates the entries that have no bytes in the body: folders, links and empty files. */
+    void createSkeleton(TreeIndex index) throws IOException, InterruptedException {
+        if (source.isFolder()) Files.createDirectory(target.root());
+        for (TreeEntry entry : index.entries()) {
+            if (Thread.interrupted()) throw new InterruptedException("writing " + target.root());
+            switch (entry) {
+                case TreeEntry.Folder _ -> Files.createDirectory(locate(entry));
+                case TreeEntry.Link link -> SymbolicLinks.create(locate(link), link.target());
+                case TreeEntry.File file -> {
+                    if (file.sizeBytes() == 0) copy(file);
+                }
+            }
+        }
+    }
+
+    /** Adds the small files of a pack. If they have just been hashed, the kernel copies them from its cache. */
+    void addPack(Segment pack, List<Digest> roots) throws IOException {
+        for (int at = 0; at < roots.size(); at++) {
+            TreeEntry.File file = pack.files().get(at);
+            if (!tryLink(file, roots.get(at), locate(file))) copy(file);
+        }
+    }
+
+    /** Adds a large file whose content is known, if that is possible without reading it. */
+    boolean tryAddUnread(TreeEntry.File file, Digest root) throws IOException {
+        if (tryLink(file, root, locate(file))) return true;
+        if (!Clones.tryClone(source.locate(file.path()), locate(file))) return false;
+        complete(file);
+        return true;
+    }
+
+    /** Starts a large file. Returns where to write its bytes, or null if it was cloned. */
+    @Nullable
+    SteadyFile begin(TreeEntry.File file) throws IOException {
+        if (Clones.tryClone(source.locate(file.path()), locate(file))) return null;
+        try (SteadyFile copy = SteadyFile.openOrCreate(locate(file))) {
+            copy.resize(file.sizeBytes());
+        }
+        return SteadyFile.openForWriting(locate(file));
+    }
+
+    /** Ends a large file. If it was only rewritten with its earlier content, a link takes the place of the new copy. */
+    void end(TreeEntry.File file, Digest root) throws IOException {
+        Path link = target.root().resolveSibling("link-" + file.number());
+        if (tryLink(file, root, link)) Files.move(link, locate(file), StandardCopyOption.ATOMIC_MOVE);
+        else complete(file);
+    }
+
+    private boolean tryLink(TreeEntry.File file, Digest root, Path link) throws IOException {
+        Optional<FileIdentity> identity = target.base().tryLink(file, root, link);
+        if (identity.isPresent()) identities.put(file.number(), identity.get());
+        return identity.isPresent();
+    }
+
+    /** The JDK clones the file where the file system can. */
+    private void copy(TreeEntry.File file) throws IOException {
+        Path original = source.locate(file.path());
+        try {
+            Files.copy(original, locate(file), StandardCopyOption.COPY_ATTRIBUTES);
+        } catch (NoSuchFileException e) {
+            throw Files.exists(original) ? e : ScanException.changed(original);
+        }
+        identities.put(file.number(), FileIdentity.of(locate(file)));
+    }
+
+    private void complete(TreeEntry.File file) throws IOException {
+        Path copy = locate(file);
+        try {
+            PosixFileAttributes original = Files.readAttributes(source.locate(file.path()), PosixFileAttributes.class);
+            Files.setLastModifiedTime(copy, original.lastModifiedTime());
+            Files.setPosixFilePermissions(copy, original.permissions());
+        } catch (FileSystemException e) {
+            log.debug("{} keeps its own attributes, which are not served: {}", copy, e.toString());
+        }
+        identities.put(file.number(), FileIdentity.of(copy));
+    }
+
+    private Path locate(TreeEntry entry) {
+        return source.isFolder() ? target.root().resolve(entry.path()) : target.root();
+    }
+
+    @Override
+    public void close() throws IOException {
+        identities.close();
+    }
+}
