@@ -31,6 +31,27 @@ record Call(Method method) {
             "AgentService.stop", new Route("POST", "stop"),
             "AgentService.stopUnlessNeeded", new Route("POST", "stop-unless-needed"));
 
+    /**
+     * The revision since which a call, or every call of a service, is unchanged. A call that is not listed needs the current
+     * revision, so that an earlier agent never skips a check that this release promises.
+     */
+    private static final Map<String, Integer> UNCHANGED_SINCE = Map.ofEntries(
+Map.entry("AgentService.askFirst", 2),
+Map.entry("AgentService.fetch", 2),
+Map.entry("AgentService.shares", 2),
+Map.entry("AgentService.stream", 2),
+Map.entry("DownloadsService", 2),
+Map.entry("LookupService", 2),
+Map.entry("SubscriptionsService.list", 2),
+Map.entry("SubscriptionsService.unsubscribe", 2),
+Map.entry("TreesService.changedCopies", 2),
+Map.entry("TreesService.estimate", 2),
+Map.entry("TreesService.index", 2),
+Map.entry("TreesService.resolve", 2),
+Map.entry("TreesService.tags", 2),
+Map.entry("TreesService.versions", 2),
+Map.entry("TreesService.writers", 2));
+
     /** @param name the path below {@link Routes#PREFIX} */
     record Route(String verb, String name) {}
 
@@ -46,8 +67,14 @@ record Call(Method method) {
         return STABLE.getOrDefault(name(), new Route("POST", name()));
     }
 
-    boolean isStable() {
-        return STABLE.containsKey(name());
+    /** Whether an agent of this revision takes the call as it is. */
+    boolean isServedBy(int revision) {
+        return STABLE.containsKey(name()) || (revision >= minRevision() && revision <= LocalApiAddress.REVISION);
+    }
+
+    private int minRevision() {
+        String service = method.getDeclaringClass().getSimpleName();
+        return UNCHANGED_SINCE.getOrDefault(name(), UNCHANGED_SINCE.getOrDefault(service, LocalApiAddress.REVISION));
     }
 
     /** Whether the method only returns another service interface, as {@code AgentService.trees()} does. */

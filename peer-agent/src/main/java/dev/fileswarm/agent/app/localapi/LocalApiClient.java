@@ -35,8 +35,7 @@ public final class LocalApiClient {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int MAX_HEAD_CHARS = 8_192;
 
-    /** Release 0.3.0 takes the lookups of artifacts without a translation. */
-    private static final int REVISION_WITH_SAME_LOOKUPS = 2;
+    
 
     private final LocalApiAddress address;
     private final Duration readTimeout;
@@ -74,12 +73,9 @@ public final class LocalApiClient {
     }
 
     private Call.Request request(Call call, Object[] arguments) throws AgentException {
-        if (address.revision() != LocalApiAddress.REVISION && !call.isStable()) {
-            Optional<Call.Request> lookup = EarlierLookup.of(call, arguments);
-            if (lookup.isPresent() && address.revision() == 0) return lookup.get();
-            if (lookup.isEmpty() || address.revision() != REVISION_WITH_SAME_LOOKUPS)
-                throw StreamFormat.otherVersion(
-                        address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release");
+        if (!call.isServedBy(address.revision())) {
+Optional<Call.Request> translated = address.revision() == 0 ? EarlierLookup.of(call, arguments) : Optional.empty();
+return translated.orElseThrow(() -> StreamFormat.otherVersion(address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release"));
         }
         List<Object> values = new ArrayList<>();
         List<Integer> positions = call.valuePositions();

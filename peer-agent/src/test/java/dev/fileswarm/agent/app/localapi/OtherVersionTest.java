@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.localapi;
 
+import dev.fileswarm.agent.service.Subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,16 +29,18 @@ class OtherVersionTest {
     private volatile Handler answer = _ -> {};
     private final Javalin agent = Javalin.create(config -> config.routes
             .get("/api/status", context -> answer.handle(context))
-            .post("/api/trees/*", context -> answer.handle(context)));
+            .post("/api/*", context -> answer.handle(context)));
     private AgentService client;
 
     @BeforeEach
     void start() throws IOException {
         agent.start("127.0.0.1", 0);
-        client = new LocalApiClient(new LocalApiAddress(
-                        agent.port(), "token", ProcessHandle.current().pid(), 0))
-                .agent();
-    }
+        client = clientOf(0);
+}
+
+private AgentService clientOf(int revision) {
+return new LocalApiClient(new LocalApiAddress(agent.port(), "token", ProcessHandle.current().pid(), revision)).agent();
+}
 
     @AfterEach
     void stop() {
@@ -106,7 +109,32 @@ class OtherVersionTest {
         assertThat(events).containsExactly(note);
     }
 
-    private static void tellsOfAnotherVersion(Throwable failure) {
+    @Test
+void an_agent_of_0_3_0_gets_the_unchanged_calls_and_no_archive() throws Exception {
+List<String> paths = new CopyOnWriteArrayList<>();
+answer = LocalCalls.answer(context -> {
+paths.add(context.path());
+return List.of();
+});
+AgentService earlier = clientOf(2);
+var archive = new Subscription("anna/model", "/srv", 2, null, null, 1, false, /* archive= */ true);
+
+earlier.subscriptions().list();
+earlier.downloads().list();
+assertThatThrownBy(() -> earlier.subscriptions().subscribe(archive)).satisfies(OtherVersionTest::tellsOfAnotherVersion);
+
+assertThat(paths).containsExactly("/api/SubscriptionsService.list", "/api/DownloadsService.list");
+}
+
+@ParameterizedTest
+@ValueSource(ints = {0, 1, LocalApiAddress.REVISION + 1})
+void a_call_is_refused_outside_its_range_of_revisions(int revision) {
+answer = LocalCalls.answer(_ -> List.of());
+
+assertThatThrownBy(() -> clientOf(revision).subscriptions().list()).satisfies(OtherVersionTest::tellsOfAnotherVersion);
+}
+
+private static void tellsOfAnotherVersion(Throwable failure) {
         assertThat(failure)
                 .isInstanceOfSatisfying(
                         AgentException.class, e -> assertThat(e.code()).isEqualTo("other-version"))
