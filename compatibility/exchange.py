@@ -111,6 +111,12 @@ def look_up_beside(current: Machine, earlier: Machine) -> None:
     for command in (("versions", name), ("writers", name), ("ls", name), ("diff", f"{name}:v1", f"{name}:v2")):
         output = current.release.run(earlier.name, *command)
         require(output == earlier.run(*command), f"{command} printed beside an earlier agent: {output}")
+    if earlier.release.has_readers:  # from 0.3.0
+        require(name in current.release.run(earlier.name, "subscriptions"), f"{name} is not among the subscriptions")
+        folder = earlier.folder / "beside"
+        folder.mkdir()
+        current.release.run(earlier.name, "get", name, "--into", str(folder), *GIVE_UP)
+        require(any(folder.glob("*/weights")), f"get beside an earlier agent left nothing in {folder}")
 
 
 def push_private(owner: Machine, name: str, reader: Machine) -> tuple[str, str]:

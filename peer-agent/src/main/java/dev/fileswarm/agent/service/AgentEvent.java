@@ -20,8 +20,24 @@ import java.util.List;
     @JsonSubTypes.Type(value = AgentEvent.Warning.class, name = "warning")
 })
 public sealed interface AgentEvent {
-    /** A file is being read for its content id. */
-    record Hashing(String file, long bytes, long totalBytes) implements AgentEvent {}
+    /**
+     * Local files are being read.
+     *
+     * @param step what for, such as {@code copying}; null if only for their content id
+     */
+    record Hashing(
+            String file,
+            long bytes,
+            long totalBytes,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String step) implements AgentEvent {
+        public Hashing(String file, long bytes, long totalBytes) {
+            this(file, bytes, totalBytes, null);
+        }
+
+        public String stepName() {
+            return step == null ? "hashing" : step;
+        }
+    }
 
     /**
      * A file is offered.

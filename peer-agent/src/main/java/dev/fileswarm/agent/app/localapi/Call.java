@@ -36,21 +36,21 @@ record Call(Method method) {
      * revision, so that an earlier agent never skips a check that this release promises.
      */
     private static final Map<String, Integer> UNCHANGED_SINCE = Map.ofEntries(
-Map.entry("AgentService.askFirst", 2),
-Map.entry("AgentService.fetch", 2),
-Map.entry("AgentService.shares", 2),
-Map.entry("AgentService.stream", 2),
-Map.entry("DownloadsService", 2),
-Map.entry("LookupService", 2),
-Map.entry("SubscriptionsService.list", 2),
-Map.entry("SubscriptionsService.unsubscribe", 2),
-Map.entry("TreesService.changedCopies", 2),
-Map.entry("TreesService.estimate", 2),
-Map.entry("TreesService.index", 2),
-Map.entry("TreesService.resolve", 2),
-Map.entry("TreesService.tags", 2),
-Map.entry("TreesService.versions", 2),
-Map.entry("TreesService.writers", 2));
+            Map.entry("AgentService.askFirst", 2),
+            Map.entry("AgentService.fetch", 2),
+            Map.entry("AgentService.shares", 2),
+            Map.entry("AgentService.stream", 2),
+            Map.entry("DownloadsService", 2),
+            Map.entry("LookupService", 2),
+            Map.entry("SubscriptionsService.list", 2),
+            Map.entry("SubscriptionsService.unsubscribe", 2),
+            Map.entry("TreesService.changedCopies", 2),
+            Map.entry("TreesService.estimate", 2),
+            Map.entry("TreesService.index", 2),
+            Map.entry("TreesService.resolve", 2),
+            Map.entry("TreesService.tags", 2),
+            Map.entry("TreesService.versions", 2),
+            Map.entry("TreesService.writers", 2));
 
     /** @param name the path below {@link Routes#PREFIX} */
     record Route(String verb, String name) {}

@@ -35,8 +35,6 @@ public final class LocalApiClient {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int MAX_HEAD_CHARS = 8_192;
 
-    
-
     private final LocalApiAddress address;
     private final Duration readTimeout;
 
@@ -74,8 +72,10 @@ public final class LocalApiClient {
 
     private Call.Request request(Call call, Object[] arguments) throws AgentException {
         if (!call.isServedBy(address.revision())) {
-Optional<Call.Request> translated = address.revision() == 0 ? EarlierLookup.of(call, arguments) : Optional.empty();
-return translated.orElseThrow(() -> StreamFormat.otherVersion(address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release"));
+            Optional<Call.Request> translated =
+                    address.revision() == 0 ? EarlierLookup.of(call, arguments) : Optional.empty();
+            return translated.orElseThrow(() -> StreamFormat.otherVersion(
+                    address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release"));
         }
         List<Object> values = new ArrayList<>();
         List<Integer> positions = call.valuePositions();

@@ -29,7 +29,7 @@ public final class AgentReporter implements AgentListener {
             output.event(typeOf(event), RecordFields.of((Record) event));
         switch (event) {
             case AgentEvent.Hashing hashing ->
-                output.progress("hashing " + hashing.file(), hashing.bytes(), hashing.totalBytes());
+                output.progress(hashing.stepName() + " " + hashing.file(), hashing.bytes(), hashing.totalBytes());
             case AgentEvent.Offered offered -> offered(offered);
             case AgentEvent.Refused refused -> refused(refused);
             case AgentEvent.Progress progress -> meter.update(progress);

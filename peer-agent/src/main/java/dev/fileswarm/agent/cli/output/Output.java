@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.service.StepMeter;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class Output {
     private final Screen outScreen;
     private final Screen errScreen;
     private final ProgressLine progressLine;
+    private final StepMeter meter = new StepMeter(System::nanoTime);
 
     private Output(Surroundings surroundings, GlobalOptions options) {
         boolean isChatty = !options.json && !options.quiet;
@@ -149,9 +151,9 @@ public final class Output {
                 .toList());
     }
 
-    /** Draws a progress bar for work that is measured in bytes. */
+    /** Draws a progress bar with the rate and the time left, which it measures from call to call. */
     public void progress(String label, long doneBytes, long totalBytes) {
-        progress(new ProgressBar(label, doneBytes, totalBytes, List.of(ProgressBar.amount(doneBytes, totalBytes))));
+        progress(ProgressText.bar(meter.update(label, doneBytes, totalBytes)));
     }
 
     synchronized void progress(ProgressBar bar) {

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.app.localapi;
 
-import dev.fileswarm.agent.service.Subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.Subscription;
 import io.javalin.Javalin;
 import io.javalin.http.Handler;
 import java.io.IOException;
@@ -36,11 +36,13 @@ class OtherVersionTest {
     void start() throws IOException {
         agent.start("127.0.0.1", 0);
         client = clientOf(0);
-}
+    }
 
-private AgentService clientOf(int revision) {
-return new LocalApiClient(new LocalApiAddress(agent.port(), "token", ProcessHandle.current().pid(), revision)).agent();
-}
+    private AgentService clientOf(int revision) {
+        return new LocalApiClient(new LocalApiAddress(
+                        agent.port(), "token", ProcessHandle.current().pid(), revision))
+                .agent();
+    }
 
     @AfterEach
     void stop() {
@@ -110,31 +112,33 @@ return new LocalApiClient(new LocalApiAddress(agent.port(), "token", ProcessHand
     }
 
     @Test
-void an_agent_of_0_3_0_gets_the_unchanged_calls_and_no_archive() throws Exception {
-List<String> paths = new CopyOnWriteArrayList<>();
-answer = LocalCalls.answer(context -> {
-paths.add(context.path());
-return List.of();
-});
-AgentService earlier = clientOf(2);
-var archive = new Subscription("anna/model", "/srv", 2, null, null, 1, false, /* archive= */ true);
+    void an_agent_of_0_3_0_gets_the_unchanged_calls_and_no_archive() throws Exception {
+        List<String> paths = new CopyOnWriteArrayList<>();
+        answer = LocalCalls.answer(context -> {
+            paths.add(context.path());
+            return List.of();
+        });
+        AgentService earlier = clientOf(2);
+        var archive = new Subscription("anna/model", "/srv", 2, null, null, 1, false, /* archive= */ true);
 
-earlier.subscriptions().list();
-earlier.downloads().list();
-assertThatThrownBy(() -> earlier.subscriptions().subscribe(archive)).satisfies(OtherVersionTest::tellsOfAnotherVersion);
+        earlier.subscriptions().list();
+        earlier.downloads().list();
+        assertThatThrownBy(() -> earlier.subscriptions().subscribe(archive))
+                .satisfies(OtherVersionTest::tellsOfAnotherVersion);
 
-assertThat(paths).containsExactly("/api/SubscriptionsService.list", "/api/DownloadsService.list");
-}
+        assertThat(paths).containsExactly("/api/SubscriptionsService.list", "/api/DownloadsService.list");
+    }
 
-@ParameterizedTest
-@ValueSource(ints = {0, 1, LocalApiAddress.REVISION + 1})
-void a_call_is_refused_outside_its_range_of_revisions(int revision) {
-answer = LocalCalls.answer(_ -> List.of());
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, LocalApiAddress.REVISION + 1})
+    void a_call_is_refused_outside_its_range_of_revisions(int revision) {
+        answer = LocalCalls.answer(_ -> List.of());
 
-assertThatThrownBy(() -> clientOf(revision).subscriptions().list()).satisfies(OtherVersionTest::tellsOfAnotherVersion);
-}
+        assertThatThrownBy(() -> clientOf(revision).subscriptions().list())
+                .satisfies(OtherVersionTest::tellsOfAnotherVersion);
+    }
 
-private static void tellsOfAnotherVersion(Throwable failure) {
+    private static void tellsOfAnotherVersion(Throwable failure) {
         assertThat(failure)
                 .isInstanceOfSatisfying(
                         AgentException.class, e -> assertThat(e.code()).isEqualTo("other-version"))

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileChangingException;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -47,7 +48,8 @@ final class AlreadyThere {
     private static boolean isWanted(FetchRequest request, AgentListener listener)
             throws IOException, InterruptedException {
         ContentId wanted = request.contentId();
-        HashProgress progress = (done, total) -> listener.on(new AgentEvent.Hashing(request.fileName(), done, total));
+        HashProgress progress = (done, total) ->
+                listener.on(new AgentEvent.Hashing(request.fileName(), done, total, StepProgress.CHECKING));
         try {
             return ContentHasher.hash(request.target(), _ -> wanted.layout(), progress)
                     .content()

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,7 @@ final class FileOpening {
     /** @param receivedBytes what came earlier: nobody can look until it is open */
     FileOpening(String name, long receivedBytes) {
         this.receivedBytes = receivedBytes;
-        this.progress = new AgentEvent.Hashing(name, 0, receivedBytes);
+        this.progress = new AgentEvent.Hashing(name, 0, receivedBytes, StepProgress.CHECKING);
     }
 
     long receivedBytes() {
@@ -43,7 +44,7 @@ final class FileOpening {
     }
 
     AgentEvent.Hashing checked(long bytes, long totalBytes) {
-        progress = new AgentEvent.Hashing(progress.file(), bytes, totalBytes);
+        progress = new AgentEvent.Hashing(progress.file(), bytes, totalBytes, StepProgress.CHECKING);
         return progress;
     }
 

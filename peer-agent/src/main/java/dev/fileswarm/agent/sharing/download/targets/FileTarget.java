@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -91,14 +91,14 @@ final class FileTarget implements JobTarget {
             job.opened(foundBytes);
             setPermissions(part);
             DownloadPlan plan = Plans.of(request, part);
-            HashProgress hashing = new HashingEvents(request.fileName(), job.cancellable(listener));
+            HashingEvents hashing = new HashingEvents(request.fileName(), job.cancellable(listener));
             Optional<Aligner> aligner = Optional.empty();
             for (SimilarFile similar : SimilarFile.of(request)) {
                 transfers.fetchManifest(request, part, job, listener);
                 part.requireRoom(plan.wanted());
-                similar.copyTo(part, plan.wanted(), hashing);
+                similar.copyTo(part, plan.wanted(), hashing.as(StepProgress.COPYING));
                 if (aligner.isEmpty() && !part.isComplete())
-                    aligner = similar.alignWith(request, unfinished.sharedFiles(), hashing);
+                    aligner = similar.alignWith(request, unfinished.sharedFiles(), hashing.as(StepProgress.SEARCHING));
                 transfers.library().announce(request.contentId());
             }
             boolean force = request.destination().force();

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.BlockRun;
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -35,7 +36,11 @@ record OwnChunks(Library library) {
         part.requireRoom(wanted);
         listener.on(new AgentEvent.Note("copying from a local file with the same content"));
         String name = part.finalPath().getFileName().toString();
-        LocalFill.run((into, offset) -> read(own, into, offset), part, chunks, new HashingEvents(name, listener));
+        LocalFill.run(
+                (into, offset) -> read(own, into, offset),
+                part,
+                chunks,
+                new HashingEvents(name, listener).as(StepProgress.COPYING));
         if (chunks.stream().anyMatch(part::isCorrupt)) own.doubted();
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
@@ -26,7 +27,11 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
         TreeDownload download = TreeDownload.of(request);
         try (IndexCache.Lease lease = indexes.open(download, listener);
                 TreeUpdate update = new TreeUpdate(
-                        request, download, lease.index(), heldTrees, new HashingEvents(request.fileName(), listener))) {
+                        request,
+                        download,
+                        lease.index(),
+                        heldTrees,
+                        new HashingEvents(request.fileName(), listener).as(StepProgress.SEARCHING))) {
             TreeIndex index = lease.index();
             download.requireAcceptable(index);
             update.examineTarget();

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -86,8 +86,12 @@ final class TreeTarget implements JobTarget {
         try (IndexCache.Lease lease = indexes.open(
                         download, base.map(LeasedCopy::indexAsBase), job, listener, metadataWireBytes::addAndGet);
                 ContentQueue.Turn _ = transfers.reserve(request, job, listener);
-                TreeUpdate update =
-                        new TreeUpdate(request, download, lease.index(), heldTrees, hashing(job, listener))) {
+                TreeUpdate update = new TreeUpdate(
+                        request,
+                        download,
+                        lease.index(),
+                        heldTrees,
+                        hashing(job, listener).as(StepProgress.SEARCHING))) {
             TreeIndex index = lease.index();
             download.requireAcceptable(index);
             update.examineTarget();
@@ -136,7 +140,8 @@ final class TreeTarget implements JobTarget {
         job.opened(request.contentId().sizeBytes());
         unfinished.giveUp(request, true);
         request.left().forgetMap();
-        if (arrival.present().selectsAll()) seeder.adopt(arrival, hashing(job, listener));
+        if (arrival.present().selectsAll())
+            seeder.adopt(arrival, hashing(job, listener).as(StepProgress.CHECKING));
         listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
         TreeIndex index = arrival.index();
         ChunkSet chunks = download.filter().chunksOf(index);
@@ -184,7 +189,7 @@ final class TreeTarget implements JobTarget {
             });
             if (!local.isEmpty()) {
                 transfers.fetchManifest(request, part, job, listener);
-                LocalFill.run(local, part, needed, hashing(job, listener));
+                LocalFill.run(local, part, needed, hashing(job, listener).as(StepProgress.COPYING));
                 transfers.library().announce(request.contentId());
             }
             Optional<Aligner> aligner =
@@ -195,7 +200,7 @@ final class TreeTarget implements JobTarget {
             if (request.options().pauseAtPercent() != null
                     && (!part.isComplete() || request.destination().force())) return new JobResult(report, false);
             isPlacing = true;
-            place(part, needed, arrival, update, job);
+            place(part, needed, arrival, update, job, files.addTo(listener, part));
             return delivered(report, download, files, arrival.index());
         } finally {
             served.forEach(Library.Registration::close);
@@ -206,11 +211,23 @@ final class TreeTarget implements JobTarget {
         }
     }
 
-    private void place(PartFile part, ChunkSet needed, TreeSeeder.Arrival arrival, TreeUpdate update, JobControl job)
+    private void place(
+            PartFile part,
+            ChunkSet needed,
+            TreeSeeder.Arrival arrival,
+            TreeUpdate update,
+            JobControl job,
+            AgentListener listener)
             throws IOException, InterruptedException {
         StagedTree staged = (StagedTree) part.data();
         Manifest manifest = part.manifest().orElseThrow();
-        staged.complete(manifest, update.plan(), request.destination().umask(), (_, _) -> job.requireWanted());
+        staged.complete(
+                manifest,
+                update.plan(),
+                request.destination().umask(),
+                hashing(job, listener).as(StepProgress.CHECKING));
+        long bytes = part.receivedBytes();
+        listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
         update.beginReplacing();
         part.finish(request.destination().force(), needed);
         // The tree is in place, so it gets its record even if the download was cancelled during the sync.
@@ -230,7 +247,7 @@ final class TreeTarget implements JobTarget {
         return new JobResult(report.ofTree(request.target(), tree), true);
     }
 
-    private HashProgress hashing(JobControl job, AgentListener listener) {
+    private HashingEvents hashing(JobControl job, AgentListener listener) {
         return new HashingEvents(request.fileName(), job.cancellable(listener));
     }
 }
