@@ -12,10 +12,14 @@ public final class Libc {
     private Libc() {}
 
     /** Links a function that is not variadic. */
-    @SuppressWarnings("restricted") // the launcher and the jar's manifest enable native access
     public static MethodHandle link(String name, MemoryLayout result, MemoryLayout... arguments) {
+        return link(name, FunctionDescriptor.of(result, arguments));
+    }
+
+    /** Links a function with options, such as for variadic arguments or {@code errno}. */
+    @SuppressWarnings("restricted") // the launcher and the jar's manifest enable native access
+    public static MethodHandle link(String name, FunctionDescriptor type, Linker.Option... options) {
         Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
     }
 }

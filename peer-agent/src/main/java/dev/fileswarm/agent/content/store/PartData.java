@@ -45,6 +45,11 @@ public interface PartData extends Closeable {
     /** Makes everything durable that a later run would trust under the current {@link #mark}. */
     void force() throws IOException;
 
+    /** Returns false once the disk has lost bytes that {@link #write} had taken. */
+    default boolean isHealthy() {
+        return true;
+    }
+
     /** Returns false if the data has been deleted or replaced since it was opened. */
     boolean isInPlace();
 

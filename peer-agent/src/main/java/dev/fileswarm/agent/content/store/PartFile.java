@@ -159,7 +159,7 @@ public final class PartFile implements AutoCloseable {
 
     /** Whether the disk has taken what came; after a failure, only a new opening finds out what it has. */
     public boolean isHealthy() {
-        return flusher.isHealthy();
+        return flusher.isHealthy() && file.isHealthy();
     }
 
     /** Whether the file has its final name. */
@@ -453,8 +453,7 @@ public final class PartFile implements AutoCloseable {
                 if (isFinished) return;
                 if (isGone) names.deleteMapAlone();
                 else if (held().isEmpty() && partial().isEmpty() && unchecked.isEmpty()) names.delete();
-                else if (unchecked.isEmpty() && flusher.isHealthy())
-                    flush(); // else the map says more than is known here
+                else if (unchecked.isEmpty() && isHealthy()) flush(); // else the map says more than is known here
             } catch (IOException e) {
                 throw Failures.of(e, "close", names.data());
             }

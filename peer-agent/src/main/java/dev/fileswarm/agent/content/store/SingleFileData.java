@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The bytes of an unfinished download in one file of the final size. */
 @NullMarked
-record SingleFileData(Path path, SteadyFile file) implements PartData {
+record SingleFileData(Path path, SteadyFile file, Writeback writeback) implements PartData {
     @Override
     public void read(ByteBuffer into, long offset) throws IOException {
         file.read(into, offset);
@@ -15,7 +15,9 @@ record SingleFileData(Path path, SteadyFile file) implements PartData {
 
     @Override
     public void write(ByteBuffer data, long offset) throws IOException {
+        int lengthBytes = data.remaining();
         file.write(data, offset);
+        writeback.written(path, offset, lengthBytes);
     }
 
     @Override
@@ -29,12 +31,18 @@ record SingleFileData(Path path, SteadyFile file) implements PartData {
     }
 
     @Override
+    public boolean isHealthy() {
+        return writeback.isHealthy();
+    }
+
+    @Override
     public boolean isInPlace() {
         return file.isInPlace();
     }
 
     @Override
     public void finish(Path target, boolean replace) throws IOException {
+        writeback.await();
         file.force(true);
         file.rename(target, replace ? Permissions::replaceKeeping : Placement::withoutReplacing);
     }

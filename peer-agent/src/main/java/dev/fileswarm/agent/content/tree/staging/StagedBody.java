@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -42,6 +43,7 @@ final class StagedBody {
     private final PathFilter written;
     private final Spill spill;
     private final KeptData keptData;
+    private final Writeback writeback = new Writeback();
 
     /** By file number; a resumed staging folder has all its files. */
     @GuardedBy("this")
@@ -74,8 +76,14 @@ final class StagedBody {
     }
 
     private void writeStaged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {
+        int lengthBytes = part.remaining();
         StagedFiles.write(path, file, wasCreated(file), part, fileOffset);
         markCreated(file);
+        if (file.isLarge()) writeback.written(path, fileOffset, lengthBytes);
+    }
+
+    Writeback writeback() {
+        return writeback;
     }
 
     private void compareWithKept(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {

@@ -156,6 +156,11 @@ public final class StagedTree implements PartData {
     public void force() {}
 
     @Override
+    public boolean isHealthy() {
+        return body.writeback().isHealthy();
+    }
+
+    @Override
     public boolean isInPlace() {
         try {
             return FileStatus.of(staging.path(), LinkOption.NOFOLLOW_LINKS).isSameFile(stagingStatus);
@@ -229,6 +234,7 @@ public final class StagedTree implements PartData {
     /** Call {@link #complete} first. */
     @Override
     public void finish(Path finalPath, boolean replace) throws IOException {
+        body.writeback().await();
         earlySync.finish(staging.content(), index, written);
         UpdatePlan update = plan;
         body.moveToTarget(() -> {
