@@ -131,7 +131,8 @@ final class PartChunks {
     }
 
     /** @param written gets the blocks that were written */
-    Accepted accept(BlockRun run, ByteBuffer data, BitSet written, Manifest manifest) throws IOException {
+    Accepted accept(BlockRun run, ByteBuffer data, BitSet written, Manifest manifest, Runnable beforeCounting)
+            throws IOException {
         ChunkProgress progress = coming.computeIfAbsent(run.chunk(), this::begin);
         if (progress == null) return Accepted.DUPLICATE;
         BitSet claimed = progress.claim(run);
@@ -142,6 +143,7 @@ final class PartChunks {
             progress.release(claimed);
             throw e;
         }
+        beforeCounting.run();
         written.or(claimed);
         boolean isComplete = progress.written(claimed);
         keepBlocks(progress, run);

@@ -256,12 +256,22 @@ public final class PartFile implements AutoCloseable {
      * @param written gets the blocks that were written; the others of the run came, or are coming, by another call
      */
     public Accepted accept(BlockRun run, ByteBuffer data, BitSet written) throws StoreException {
+        return accept(run, data, written, () -> {});
+    }
+
+    /**
+     * As {@link #accept(BlockRun, ByteBuffer, BitSet)}.
+     *
+     * @param beforeCounting runs after blocks are hashed and written, and before they count. Parallel callers wait in it, so that the last of them gets the chunk's verdict
+     */
+    public Accepted accept(BlockRun run, ByteBuffer data, BitSet written, Runnable beforeCounting)
+            throws StoreException {
         requireRoomFor(run, data);
         Manifest known = manifest;
         if (known == null) throw new IllegalStateException("blocks before the manifest of " + content);
         try {
             flusher.requireHealthy();
-            Accepted accepted = chunks.accept(run, data, written, known);
+            Accepted accepted = chunks.accept(run, data, written, known, beforeCounting);
             if (accepted == Accepted.VERIFIED) flusher.dirty();
             return accepted;
         } catch (IOException e) {

@@ -35,7 +35,7 @@ final class PeerLink implements Follower {
          *
          * @param written gets those that had not come from elsewhere
          */
-        Accepted write(BlockRun run, ByteBuffer data, BitSet written);
+        Accepted write(BlockRun run, ByteBuffer data, BitSet written, Runnable awaitTurn);
 
         /** Blocks that were asked for took this many bytes fewer on the wire. */
         void saved(int bytes);
@@ -149,13 +149,15 @@ final class PeerLink implements Follower {
 
     @Override
     public void blocks(int request, BlockRun blocks, ByteBuffer data, boolean last) {
-        behind.put(data, copy -> write(request, blocks, copy, last));
+        behind.put(data, (copy, awaitTurn) -> write(request, blocks, copy, last, awaitTurn));
     }
 
-    private void write(int request, BlockRun blocks, ByteBuffer data, boolean last) {
+    private void write(int request, BlockRun blocks, ByteBuffer data, boolean last, Runnable awaitTurn) {
         BitSet written = new BitSet();
-        Accepted accepted = inbox.write(blocks, data, written);
+        Accepted accepted = inbox.write(blocks, data, written, awaitTurn);
         if (accepted == null) return;
+        awaitTurn.run(); // duplicates have not waited yet
+
         inbox.post(this, ask -> new DownloadEvent.BlocksCame(name, ask, blocks, written, accepted), request, last);
     }
 

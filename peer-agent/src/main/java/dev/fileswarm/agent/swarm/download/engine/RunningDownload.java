@@ -477,11 +477,13 @@ public final class RunningDownload {
         }
 
         @Override
-        public Accepted write(BlockRun run, ByteBuffer data, BitSet written) {
+        public Accepted write(BlockRun run, ByteBuffer data, BitSet written, Runnable awaitTurn) {
             wireBytes.add(data.remaining());
-            writing.readLock().lock();
+
+            // Queuing behind close() would deadlock with a later piece that holds the lock and awaits this one.
+            if (isOver || !writing.readLock().tryLock()) return null;
             try {
-                return isOver ? null : part.accept(run, data, written);
+                return isOver ? null : part.accept(run, data, written, awaitTurn);
             } catch (StoreException e) {
                 RunningDownload.this.post(new DownloadEvent.Ended(StoreFailures.toEnd(e)));
                 return null;

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.TimeSpent;
 import java.nio.ByteBuffer;
@@ -7,28 +8,30 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the reader of a link go on while the blocks that it brought are hashed and written: hashing costs as much as receiving,
- * so a single link would otherwise keep one processor busy and the others idle.
+ * Hashes and writes a link's blocks on other threads than its readers, so that one link can use several cores. Workers are added while
+ * pieces queue up. The queue is bounded, so a slow disk still holds back the sockets. A reader that has been idle, as one of many in a swarm
+ * is, does the work itself, which saves the copy and the thread.
  *
- * <p>Work is done in the order in which it came, one piece at a time, by a virtual thread that ends when there is none. What
- * waits is bounded, so a slow disk still holds back the socket. A reader that has time to spare, as one of many in a swarm has,
- * does the work itself, which saves the copy and the thread.
+ * <p>One thread at a time may call {@link #put}.
  */
+@NullMarked
 final class WriteBehind {
     /** What may wait for any link: four of the largest frames. */
     private static final int OWN_BYTES = 1 << 20;
 
-    /**
-     * What may wait beyond that, for all links together. A thread that has lost its processor is without one for some milliseconds, and
-     * at a gigabyte a second the other has to have this much room to go on meanwhile.
-     */
+    /** What may wait beyond that, for all links together. It lets a reader go on while a worker is descheduled for some milliseconds. */
     private static final Semaphore SPARE_BYTES = new Semaphore(6 << 20);
+
+    /** Half of the cores, since receiving and decrypting cost as much as this work. */
+    private static final int MAX_WORKERS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
 
     /** For layouts with tiny chunks. */
     private static final int MAX_WAITING_PIECES = 256;
@@ -39,46 +42,67 @@ final class WriteBehind {
     private static final int POOLED_BYTES = 256 * 1024;
     private static final BlockingQueue<ByteBuffer> IDLE_BUFFERS = new ArrayBlockingQueue<>(32);
 
-    /** Many times what a frame takes to be hashed and written: who had nothing to do for so long has time to spare. */
+    /** Many times what it takes to hash and write a frame. After this idle time, the reader does the work itself. */
     static final long LEISURE_NANOS = 10_000_000L;
 
-    private record Piece(ByteBuffer data, int lengthBytes, Consumer<ByteBuffer> work) {}
+    interface Work {
+        /**
+         * Works on a piece, and throws nothing.
+         *
+         * @param data valid until this returns
+         * @param awaitTurn returns when all earlier pieces are done. Work before it runs in parallel, and work after it in order
+         */
+        void run(ByteBuffer data, Runnable awaitTurn);
+    }
+
+    private record Piece(
+            ByteBuffer data, Work work, CompletableFuture<Boolean> turn, CompletableFuture<Boolean> done) {}
 
     private final String threadName;
     private final Clock clock;
     private final Semaphore spareBytes;
+    private final int maxWorkers;
     private final TimeSpent worked;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progressed = lock.newCondition();
 
-    // guarded by lock
+    @GuardedBy("lock")
     private final Queue<Piece> waiting = new ArrayDeque<>();
-    private int waitingBytes; // with the pieces that are being copied and worked on
-    private int borrowedBytes; // of spareBytes
-    private boolean isWorking;
+
+    @GuardedBy("lock")
+    private CompletableFuture<Boolean> lastDone = CompletableFuture.completedFuture(true);
+
+    /** Includes the pieces that are being copied and worked on. */
+    @GuardedBy("lock")
+    private int waitingBytes;
+
+    @GuardedBy("lock")
+    private int borrowedBytes;
+
+    @GuardedBy("lock")
+    private int workers;
+
+    @GuardedBy("lock")
     private long idleSinceNanos;
 
     WriteBehind(String threadName, Clock clock) {
-        this(threadName, clock, SPARE_BYTES);
+        this(threadName, clock, SPARE_BYTES, MAX_WORKERS);
     }
 
-    WriteBehind(String threadName, Clock clock, Semaphore spareBytes) {
-        this.spareBytes = spareBytes;
+    WriteBehind(String threadName, Clock clock, Semaphore spareBytes, int maxWorkers) {
         this.threadName = threadName;
         this.clock = clock;
+        this.spareBytes = spareBytes;
+        this.maxWorkers = maxWorkers;
         this.worked = new TimeSpent(clock);
         this.idleSinceNanos = clock.nanos();
     }
 
-    /**
-     * Has the data, or a copy of it, worked on; waits while too much is ahead of it.
-     *
-     * @param work throws nothing; the buffer is its until it returns
-     */
-    void put(ByteBuffer data, Consumer<ByteBuffer> work) {
-        if (beginAtLeisure()) {
+    /** Has the data, or a copy of it, worked on. Waits while the queue is full. */
+    void put(ByteBuffer data, Work work) {
+        if (beginIfIdle()) {
             try {
-                work.accept(data.duplicate());
+                work.run(data.duplicate(), () -> {});
             } finally {
                 workOff();
             }
@@ -87,43 +111,44 @@ final class WriteBehind {
         }
     }
 
-    /** @return whether the caller is at work now */
-    private boolean beginAtLeisure() {
+    /** Returns whether the caller has become a worker. */
+    private boolean beginIfIdle() {
         lock.lock();
         try {
-            if (isWorking || clock.nanos() - idleSinceNanos < LEISURE_NANOS) return false;
-            beginWork();
+            if (workers > 0 || clock.nanos() - idleSinceNanos < LEISURE_NANOS) return false;
+            addWorker();
             return true;
         } finally {
             lock.unlock();
         }
     }
 
-    private void handOver(ByteBuffer data, Consumer<ByteBuffer> work) {
-        int lengthBytes = data.remaining();
-        reserve(lengthBytes);
-        Piece piece = new Piece(copyOf(data), lengthBytes, work);
+    private void handOver(ByteBuffer data, Work work) {
+        reserve(data.remaining());
+        ByteBuffer copy = copyOf(data);
         lock.lock();
         try {
+            Piece piece = new Piece(copy, work, lastDone, new CompletableFuture<>());
+            lastDone = piece.done();
             waiting.add(piece);
-            if (isWorking) return;
-            beginWork();
+            if (workers == maxWorkers) return;
+            addWorker();
         } finally {
             lock.unlock();
         }
         Thread.ofVirtual().name(threadName).start(this::workOff);
     }
 
-    private void beginWork() {
-        isWorking = true;
-        worked.begin();
+    @GuardedBy("lock")
+    private void addWorker() {
+        if (workers++ == 0) worked.begin();
     }
 
-    /** Waits until all that was put is done. */
+    /** Waits until all pieces are done. */
     void drain() {
         lock.lock();
         try {
-            while (isWorking) progressed.awaitUninterruptibly();
+            while (workers > 0) progressed.awaitUninterruptibly();
         } finally {
             lock.unlock();
         }
@@ -132,7 +157,7 @@ final class WriteBehind {
     boolean isBusy() {
         lock.lock();
         try {
-            return isWorking;
+            return workers > 0;
         } finally {
             lock.unlock();
         }
@@ -147,10 +172,11 @@ final class WriteBehind {
         }
     }
 
+    @GuardedBy("lock")
     private boolean tryReserve(int lengthBytes) {
         if (waiting.size() >= MAX_WAITING_PIECES) return false;
         int lackingBytes = waitingBytes + lengthBytes - OWN_BYTES - borrowedBytes;
-        if (lackingBytes > 0 && !waiting.isEmpty()) {
+        if (lackingBytes > 0 && waitingBytes > 0) {
             if (!spareBytes.tryAcquire(lackingBytes)) return false;
             borrowedBytes += lackingBytes;
         }
@@ -158,6 +184,7 @@ final class WriteBehind {
         return true;
     }
 
+    @GuardedBy("lock")
     private void release(int lengthBytes) {
         int returnedBytes = Math.min(borrowedBytes, lengthBytes);
         waitingBytes -= lengthBytes;
@@ -165,32 +192,36 @@ final class WriteBehind {
         spareBytes.release(returnedBytes);
     }
 
-    /**
-     * How long there has been work in all, up to now. The reader's waiting would not tell of a slow disk: less is asked for then than
-     * may wait here.
-     */
+    /** How long any worker has been busy so far. The reader's waiting would not show a slow disk, since less is requested then than fits in the queue. */
     long workedNanos() {
         return worked.nanos();
     }
 
     private void workOff() {
-        for (Piece piece = next(0); piece != null; piece = next(piece.lengthBytes())) {
-            try {
-                piece.work().accept(piece.data());
-            } finally {
-                recycle(piece.data());
-            }
-        }
+        Piece piece = next(0);
+        while (piece != null) piece = next(run(piece));
     }
 
-    /** The next piece, or null, and then this thread is not at work any more. */
-    private Piece next(int doneBytes) {
+    /** Returns the piece's size. */
+    private static int run(Piece piece) {
+        int lengthBytes = piece.data().remaining();
+        try {
+            piece.work().run(piece.data(), piece.turn()::join);
+        } finally {
+            recycle(piece.data());
+            piece.turn().join();
+            piece.done().complete(true);
+        }
+        return lengthBytes;
+    }
+
+    /** Returns null when the caller has ceased to be a worker. */
+    private @Nullable Piece next(int doneBytes) {
         lock.lock();
         try {
             release(doneBytes);
             Piece piece = waiting.poll();
-            if (piece == null) {
-                isWorking = false;
+            if (piece == null && --workers == 0) {
                 worked.end();
                 idleSinceNanos = clock.nanos();
             }

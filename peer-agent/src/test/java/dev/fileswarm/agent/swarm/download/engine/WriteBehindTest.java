@@ -18,21 +18,22 @@ import org.junit.jupiter.api.Test;
 
 class WriteBehindTest {
     private static final int FRAME_BYTES = 256 * 1024;
+    private static final int WORKERS = 4;
 
     private final HandSetClock clock = new HandSetClock();
     private final Semaphore spareBytes = new Semaphore(2 * FRAME_BYTES);
-    private final WriteBehind behind = new WriteBehind("test-blocks", clock, spareBytes);
+    private final WriteBehind behind = new WriteBehind("test-blocks", clock, spareBytes, WORKERS);
 
     @Test
     void who_had_nothing_to_do_works_itself_and_hands_over_what_follows_at_once() {
         List<Thread> workers = Collections.synchronizedList(new ArrayList<>());
         clock.advance(Duration.ofNanos(WriteBehind.LEISURE_NANOS));
 
-        behind.put(ByteBuffer.allocate(4), _ -> {
+        behind.put(ByteBuffer.allocate(4), (_, _) -> {
             assertThat(behind.isBusy()).isTrue();
             workers.add(Thread.currentThread());
         });
-        behind.put(ByteBuffer.allocate(4), _ -> workers.add(Thread.currentThread()));
+        behind.put(ByteBuffer.allocate(4), (_, _) -> workers.add(Thread.currentThread()));
         behind.drain();
 
         assertThat(workers).hasSize(2).startsWith(Thread.currentThread()).doesNotHaveDuplicates();
@@ -43,7 +44,10 @@ class WriteBehindTest {
         List<Integer> worked = Collections.synchronizedList(new ArrayList<>());
 
         for (int number = 0; number < 10_000; number++) {
-            behind.put(ByteBuffer.allocate(4).putInt(number).flip(), data -> worked.add(data.getInt()));
+            behind.put(ByteBuffer.allocate(4).putInt(number).flip(), (data, awaitTurn) -> {
+                awaitTurn.run();
+                worked.add(data.getInt());
+            });
         }
         behind.drain();
 
@@ -52,12 +56,31 @@ class WriteBehindTest {
     }
 
     @Test
+    void workers_run_at_the_same_time_and_end_in_order_also_around_one_that_skips_its_turn() {
+        CountDownLatch running = new CountDownLatch(WORKERS);
+        List<Integer> ended = Collections.synchronizedList(new ArrayList<>());
+
+        for (int number = 0; number < WORKERS; number++) {
+            behind.put(ByteBuffer.allocate(4).putInt(0, number), (data, awaitTurn) -> {
+                running.countDown();
+                if (data.getInt(0) == 1) return;
+                if (data.getInt(0) == 0) awaitQuietly(running);
+                awaitTurn.run();
+                ended.add(data.getInt(0));
+            });
+        }
+        Await.until(() -> !behind.isBusy());
+
+        assertThat(ended).containsExactly(0, 2, 3);
+    }
+
+    @Test
     void the_caller_may_reuse_its_buffer_at_once() {
         CountDownLatch isReused = new CountDownLatch(1);
         List<Byte> seen = Collections.synchronizedList(new ArrayList<>());
         ByteBuffer buffer = ByteBuffer.allocate(FRAME_BYTES).put(0, (byte) 1);
 
-        behind.put(buffer, data -> {
+        behind.put(buffer, (data, _) -> {
             awaitQuietly(isReused);
             seen.add(data.get(0));
         });
@@ -71,7 +94,7 @@ class WriteBehindTest {
 
     @Test
     void a_slow_disk_holds_back_whoever_has_used_its_own_room_and_what_all_have_to_spare() throws InterruptedException {
-        WriteBehind other = new WriteBehind("other-blocks", clock, spareBytes);
+        WriteBehind other = new WriteBehind("other-blocks", clock, spareBytes, WORKERS);
         CountDownLatch disk = new CountDownLatch(1);
         AtomicInteger put = new AtomicInteger();
 
@@ -93,7 +116,7 @@ class WriteBehindTest {
     void work_counts_while_it_lasts_though_the_reader_is_not_held_back() {
         CountDownLatch disk = new CountDownLatch(1);
 
-        behind.put(ByteBuffer.allocate(FRAME_BYTES), _ -> awaitQuietly(disk));
+        behind.put(ByteBuffer.allocate(FRAME_BYTES), (_, _) -> awaitQuietly(disk));
         clock.advance(Duration.ofSeconds(3));
         assertThat(Duration.ofNanos(behind.workedNanos())).hasSeconds(3);
 
@@ -106,7 +129,7 @@ class WriteBehindTest {
     private Thread putUntilHeldBack(WriteBehind link, CountDownLatch disk, AtomicInteger put) {
         Thread reader = Thread.ofVirtual().start(() -> {
             for (int number = 0; number < 8; number++) {
-                link.put(ByteBuffer.allocate(FRAME_BYTES), _ -> awaitQuietly(disk));
+                link.put(ByteBuffer.allocate(FRAME_BYTES), (_, _) -> awaitQuietly(disk));
                 put.incrementAndGet();
             }
         });
