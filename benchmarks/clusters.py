@@ -96,9 +96,14 @@ class Cluster:
         subprocess.run(["rm", "-r", copy], check=True)
         os.sync()
 
-    def processor_seconds(self) -> float:
-        """Of all agents together."""
-        pids = (process.pid for host, process in self.agents.processes.items() if host)
+    def io(self, host: int) -> dict[str, int]:
+        """An agent's I/O counters. "rchar" counts files and sockets, whether or not the page cache had the bytes."""
+        lines = Path(f"/proc/{self.agents.processes[host].pid}/io").read_text().splitlines()
+        return {name: int(count) for name, count in (line.split(": ") for line in lines)}
+
+    def processor_seconds(self, *hosts: int) -> float:
+        """Of these hosts' agents together, or of all."""
+        pids = (self.agents.processes[host].pid for host in hosts or range(1, self.network.hosts))
         stats = (Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].split() for pid in pids)
         return sum(int(stat[11]) + int(stat[12]) for stat in stats) / os.sysconf("SC_CLK_TCK")
 
@@ -155,16 +160,19 @@ class Cluster:
 
 
 @contextlib.contextmanager
-def cluster(network: Network, folder: str, up_mbit: int = 0, down_mbit: int = 0) -> Iterator[Cluster]:
-    """Starts running agents that have each fetched one file, as agents that stay have."""
+def cluster(
+    network: Network, folder: str, up_mbit: int = 0, down_mbit: int = 0, *, warm: bool = True
+) -> Iterator[Cluster]:
+    """Starts agents. Warm ones have each fetched one file, as agents that stay have."""
     with tempfile.TemporaryDirectory(dir=folder, prefix="fileswarm-folder.") as work:
         started = Cluster(network, Path(work))
         try:
             network.build(up_mbit, down_mbit)
-            warm = Path(work, "warm.bin")
-            random_file(warm, 16 if up_mbit else 64)
-            started.agents.start([warm])
-            at_once(lambda host: started.get(host, warm.name), range(RECEIVER, network.hosts))
+            file = Path(work, "warm.bin")
+            random_file(file, (16 if up_mbit else 64) if warm else 0)
+            started.agents.start([file])
+            if warm:
+                at_once(lambda host: started.get(host, file.name), range(RECEIVER, network.hosts))
             yield started
         finally:
             started.agents.close()

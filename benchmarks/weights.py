@@ -24,6 +24,8 @@ import numpy as np  # type: ignore[import-not-found]
 FILE = "model.safetensors"
 CHANGED_SHARE = 0.02
 STEPS = 3
+TENSOR_BYTES = 16 << 20
+SIGN_AND_MANTISSA = 0x807F
 
 # Arrays of bf16 values as 16-bit integers, by name.
 Tensors = dict[str, Any]
@@ -55,7 +57,7 @@ def load_as_bf16(model: str) -> Tensors:
     return tensors
 
 
-def save(tensors: Tensors, folder: Path, note: str) -> None:
+def header_of(tensors: Tensors, note: str) -> bytes:
     header: dict[str, Any] = {"__metadata__": {"format": "pt", "note": note}}
     offset = 0
     for name, values in sorted(tensors.items()):
@@ -63,11 +65,26 @@ def save(tensors: Tensors, folder: Path, note: str) -> None:
         offset += values.nbytes
     text = json.dumps(header, separators=(",", ":")).encode()
     text += b" " * (-len(text) % 8)
+    return len(text).to_bytes(8, "little") + text
+
+
+def write_synthetic(path: Path, size: int, seed: int) -> None:
+    """Writes normally distributed values. For speed, the tensors differ only in their signs and mantissas."""
+    draw = np.random.default_rng(seed)
+    values = ((draw.standard_normal(TENSOR_BYTES // 2, dtype="f4") * 0.02).view("<u4") >> 16).astype("<u2")
+    tensors = {f"{path.stem}.layers.{layer:04}.weight": values for layer in range(size // TENSOR_BYTES)}
+    with path.open("wb") as file:
+        file.write(header_of(tensors, "synthetic"))
+        for _ in tensors:
+            file.write(values ^ (draw.bit_generator.random_raw(TENSOR_BYTES // 8).view("<u2") & SIGN_AND_MANTISSA))
+
+
+def save(tensors: Tensors, folder: Path, note: str) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     with (folder / FILE).open("wb") as file:
-        file.write(len(text).to_bytes(8, "little") + text)
+        file.write(header_of(tensors, note))
         file.writelines(tensors[name].tobytes() for name in sorted(tensors))
-    print(f"{folder / FILE}: {offset / (1 << 20):.1f} MiB")
+    print(f"{folder / FILE}: {(folder / FILE).stat().st_size / (1 << 20):.1f} MiB")
 
 
 def perturb(tensors: Tensors, seed: int) -> None:
