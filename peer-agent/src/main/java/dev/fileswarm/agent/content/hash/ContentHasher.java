@@ -48,12 +48,16 @@ public final class ContentHasher {
         }
         byte[] chunkHashes;
         Optional<String> sha1;
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
-                Sha1Task sha1Task = withSha1 ? Sha1Task.start(channel, sizeBytes) : Sha1Task.none()) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
             BlockReader reader = Holes.of(file, sizeBytes).addTo((into, offset) -> readFully(channel, into, offset));
-            ChunkSet all = ChunkSet.all(layout.chunkCount());
-            chunkHashes = ChunkHasher.hash(layout, all, reader, progress);
-            sha1 = sha1Task.await();
+            if (withSha1) {
+                Sha1Follower follower = new Sha1Follower(reader, progress);
+                chunkHashes = follower.hashChunks(layout);
+                sha1 = Optional.of(follower.finish());
+            } else {
+                chunkHashes = ChunkHasher.hash(layout, ChunkSet.all(layout.chunkCount()), reader, progress);
+                sha1 = Optional.empty();
+            }
             boolean isMadeUp = sizeBytes == 0 && channel.read(ByteBuffer.allocate(1)) > 0 && channel.size() == 0;
             if (isMadeUp) throw new MadeUpFileException(file);
         } catch (EOFException e) {
