@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ class OnePassTest extends ScanFixture {
                         TreeId.of(tree.writeMetadata(folder.resolve("expected")).index()));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {1, 3 * MIB})
     void a_sparse_file_with_data_across_the_border_of_two_spans(int secondSpanBytes) throws Exception {
