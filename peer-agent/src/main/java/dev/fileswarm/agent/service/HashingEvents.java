@@ -29,6 +29,7 @@ public final class HashingEvents implements HashProgress {
     }
 
     /** Returns a reporter whose events name this step. */
+    @Override
     public HashingEvents as(String stepName) {
         return new HashingEvents(name, stepName, listener);
     }

@@ -37,4 +37,14 @@ public final class Manifest {
     public byte[] slice(int first, int count) {
         return Arrays.copyOfRange(hashes, first * Digest.BYTES, (first + count) * Digest.BYTES);
     }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Manifest that && content.equals(that.content) && Arrays.equals(hashes, that.hashes);
+    }
+
+    @Override
+    public int hashCode() {
+        return content.hashCode();
+    }
 }

@@ -6,4 +6,9 @@ public interface HashProgress {
     HashProgress NONE = (doneBytes, totalBytes) -> {};
 
     void hashed(long doneBytes, long totalBytes);
+
+    /** Returns the listener for another step of the work, which counts from zero. */
+    default HashProgress as(String stepName) {
+        return NONE;
+    }
 }

@@ -5,10 +5,9 @@ import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.content.hash.Manifests;
+import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.MerkleBuilder;
 import dev.fileswarm.agent.content.hash.MerkleTree;
-import dev.fileswarm.agent.content.hash.UnprovenException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +17,9 @@ import java.nio.file.Path;
 public final class BlockHashFile implements Closeable {
     /** Hashes handled at a time where a range can be of any length. */
     private static final int BATCH_BLOCKS = 2048;
+
+    /** The hashes of this much data are combined in milliseconds, which needs no progress. */
+    private static final long UNREPORTED_BYTES = 1L << 30;
 
     private final Path path;
     private final PositionalFile file;
@@ -80,26 +82,24 @@ public final class BlockHashFile implements Closeable {
      * @throws IOException also if hashes are missing or wrong
      */
     public Manifest manifest(ContentId body) throws IOException {
-        ChunkLayout layout = body.layout();
+        Manifest manifest = computeManifest(body.layout(), HashProgress.NONE);
+        if (manifest.content().equals(body)) return manifest;
+        throw new IOException("the block hashes in " + path + " are incomplete or damaged");
+    }
+
+    /** Computes the id and the manifest of a body from the stored hashes. Progress counts bytes of the body. */
+    public Manifest computeManifest(ChunkLayout layout, HashProgress progress) throws IOException {
         ByteBuffer chunkHashes = ByteBuffer.allocate(layout.chunkCount() * Digest.BYTES);
         MerkleBuilder tree = new MerkleBuilder();
         for (int number = 0; number < layout.chunkCount(); number++) {
             ChunkIndex chunk = new ChunkIndex(number);
-            addTo(tree, layout.chunkOffset(chunk) / ChunkLayout.BLOCK_BYTES, layout.blockCount(chunk));
+            long offset = layout.chunkOffset(chunk);
+            if (offset >= UNREPORTED_BYTES) progress.hashed(offset, layout.sizeBytes());
+            addTo(tree, offset / ChunkLayout.BLOCK_BYTES, layout.blockCount(chunk));
             tree.finish(MerkleTree.chunkHeight(layout)).writeTo(chunkHashes);
         }
-        try {
-            return Manifests.prove(body, chunkHashes.array());
-        } catch (UnprovenException e) {
-            throw new IOException("the block hashes in " + path + " are incomplete or damaged", e);
-        }
-    }
-
-    /** The root of a body of this size, computed from the stored hashes. */
-    public Digest bodyRoot(long bodySizeBytes) throws IOException {
-        MerkleBuilder tree = new MerkleBuilder();
-        addTo(tree, 0, Math.ceilDiv(bodySizeBytes, ChunkLayout.BLOCK_BYTES));
-        return tree.finish();
+        return new Manifest(
+                new ContentId(MerkleTree.contentRoot(layout, chunkHashes.array()), layout), chunkHashes.array());
     }
 
     /**

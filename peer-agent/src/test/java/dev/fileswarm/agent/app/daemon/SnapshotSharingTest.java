@@ -13,17 +13,22 @@ import dev.fileswarm.agent.service.PushRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which files a snapshot shares with the previous one. */
 @Timeout(60)
+@Tag("slow")
 class SnapshotSharingTest {
     private static final List<String> FILES = List.of("a.bin", "b.bin", "c.txt", "d.txt");
 
@@ -78,6 +83,32 @@ class SnapshotSharingTest {
     @Test
     void rehash_makes_an_independent_copy() throws Exception {
         assertThat(sharedBy(push(true))).isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void neither_a_new_link_nor_a_restart_makes_the_agent_hash_a_snapshot() throws Exception {
+        push(false);
+        assertThat(bytesReadByRecheck()).isLessThan(1 << 20);
+
+        agents.stop("anna");
+        assertThat(bytesReadByRecheck()).isLessThan(1 << 20);
+
+        Files.setLastModifiedTime(Path.of(first.servedFrom(), "a.bin"), FileTime.fromMillis(1_000));
+        assertThat(bytesReadByRecheck()).as("a touched file").isGreaterThan(1 << 20);
+    }
+
+    /** Files of this size are hashed on the calling thread. */
+    private long bytesReadByRecheck() throws Exception {
+        Agent anna = agents.agent("anna");
+        long before = bytesReadByThisThread();
+        anna.recheckTrees();
+        return bytesReadByThisThread() - before;
+    }
+
+    private static long bytesReadByThisThread() throws IOException {
+        return Long.parseLong(
+                Files.readAllLines(Path.of("/proc/thread-self/io")).getFirst().replace("rchar: ", ""));
     }
 
     private Path writeModel(String name) throws IOException {

@@ -38,7 +38,9 @@ class TreeMetadataTest {
         try (BlockHashFile hashes = BlockHashFile.openReadOnly(metadata.blockHashes())) {
             assertThat(hashes.manifest(expected.content()).slice(0, chunks))
                     .isEqualTo(expected.manifest().slice(0, chunks));
-            assertThat(hashes.bodyRoot(size)).isEqualTo(expected.content().root());
+            assertThat(hashes.computeManifest(expected.content().layout(), HashProgress.NONE)
+                            .content())
+                    .isEqualTo(expected.content());
         }
         assertThat(new StreamHasher().hash(file)).isEqualTo(expected.content());
     }

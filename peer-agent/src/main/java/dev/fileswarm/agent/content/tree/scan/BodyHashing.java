@@ -35,9 +35,6 @@ import org.slf4j.LoggerFactory;
 final class BodyHashing {
     private static final Logger log = LoggerFactory.getLogger(BodyHashing.class);
 
-    /** Direct writes need buffers that start at a page. */
-    private static final int BUFFER_ALIGNMENT = 4096;
-
     private final SourceFiles files;
     private final ScanOutputs outputs;
     private final @Nullable PreviousScan previous;
@@ -77,8 +74,7 @@ final class BodyHashing {
                 Closeable _ = this::closeOpenFiles) {
             ParallelTasks.<Task>run("scan", this::nextTask, () -> {
                 SegmentHasher hasher = new SegmentHasher(files, outputs.blockHashes(), outputs.fileRoots());
-                ByteBuffer buffer = buffers.allocate(SpanReader.WINDOW_BYTES, BUFFER_ALIGNMENT)
-                        .asByteBuffer();
+                ByteBuffer buffer = buffers.allocate(SpanReader.WINDOW_BYTES).asByteBuffer();
                 return task -> task.run(hasher, buffer);
             });
         }

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.content.tree.scan;
 import dev.fileswarm.agent.base.libc.Libc;
 import dev.fileswarm.agent.base.libc.NativeFile;
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.FileStore;
@@ -31,9 +33,11 @@ final class Clones {
     private static final class Native {
         private static final long FICLONE = 0x40049409;
 
-        /** It is variadic, but Linux passes variadic integers like fixed ones on x86-64 and AArch64. */
         private static final MethodHandle IOCTL = Libc.link(
-                "ioctl", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG);
+                "ioctl",
+                FunctionDescriptor.of(
+                        ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG),
+                Linker.Option.firstVariadicArg(2));
 
         static boolean tryClone(Path original, Path copy) {
             try (NativeFile from = NativeFile.open(original, "re");

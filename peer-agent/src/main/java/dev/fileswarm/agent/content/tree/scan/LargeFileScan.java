@@ -6,7 +6,6 @@ import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.hash.Holes;
 import dev.fileswarm.agent.content.hash.Zeros;
-import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.Segment;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.cuts.Chunker;
@@ -25,7 +24,7 @@ final class LargeFileScan implements Closeable {
     private final SourceFiles files;
     private final ScanOutputs outputs;
     private final Holes holes;
-    private final @Nullable SteadyFile copy;
+    private final SnapshotWriter.@Nullable OpenFile copy;
     private final AtomicLong remainingBytes;
 
     /** The bytes after the last whole block. Published to the completing thread through {@link #remainingBytes}. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -44,15 +45,16 @@ final class PreviousScan implements Closeable {
     }
 
     /** Returns null if the metadata is missing or damaged, which only costs reading everything. */
-    static @Nullable PreviousScan open(TreeMetadata metadata) throws IOException {
+    static @Nullable PreviousScan open(TreeMetadata metadata, HashProgress progress) throws IOException {
         TreeIndex index = null;
         BlockHashFile blockHashes = null;
         try {
             index = TreeIndex.open(metadata.index());
             blockHashes = BlockHashFile.openReadOnly(metadata.blockHashes());
             if (!blockHashes
-                    .bodyRoot(index.body().sizeBytes())
-                    .equals(index.body().root())) {
+                    .computeManifest(index.body().layout(), progress)
+                    .content()
+                    .equals(index.body())) {
                 throw new IOException("its block hashes do not match its index");
             }
             BitSet keyless = Files.exists(metadata.keyless())

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.tree.TreeId;
 import org.jspecify.annotations.Nullable;
 
@@ -11,4 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param bytesRead the bytes that were hashed, as opposed to known from the previous scan
  */
 public record ScanResult(
-        TreeId id, ContentId body, @Nullable ContentId cuts, long bytesRead, ScanSummary summary) {}
+        TreeId id, Manifest manifest, @Nullable ContentId cuts, long bytesRead, ScanSummary summary) {
+    public ContentId body() {
+        return manifest.content();
+    }
+}

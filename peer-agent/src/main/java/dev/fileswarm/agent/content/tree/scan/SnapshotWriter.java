@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.Segment;
@@ -10,6 +11,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -34,6 +36,7 @@ final class SnapshotWriter implements Closeable {
     private final Source source;
     private final SnapshotTarget target;
     private final FileIdentityTable identities;
+    private final Writeback writeback = new Writeback();
 
     SnapshotWriter(Source source, SnapshotTarget target) throws IOException {
         if (Files.exists(target.root(), LinkOption.NOFOLLOW_LINKS))
@@ -76,12 +79,34 @@ final class SnapshotWriter implements Closeable {
 
     /** Starts a large file. Returns where to write its bytes, or null if it was cloned. */
     @Nullable
-    SteadyFile begin(TreeEntry.File file) throws IOException {
+    OpenFile begin(TreeEntry.File file) throws IOException {
         if (Clones.tryClone(source.locate(file.path()), locate(file))) return null;
         try (SteadyFile copy = SteadyFile.openOrCreate(locate(file))) {
             copy.resize(file.sizeBytes());
         }
-        return SteadyFile.openForWriting(locate(file));
+        return new OpenFile(locate(file));
+    }
+
+    /** A large file that several threads write. The ranges that they leave out stay holes. */
+    final class OpenFile implements Closeable {
+        private final Path path;
+        private final SteadyFile file;
+
+        private OpenFile(Path path) throws IOException {
+            this.path = path;
+            this.file = SteadyFile.openForWriting(path);
+        }
+
+        void write(ByteBuffer bytes, long offset) throws IOException {
+            int lengthBytes = bytes.remaining();
+            file.write(bytes, offset);
+            writeback.written(path, offset, lengthBytes);
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
     }
 
     /** Ends a large file. If it was only rewritten with its earlier content, a link takes the place of the new copy. */
@@ -122,6 +147,11 @@ final class SnapshotWriter implements Closeable {
 
     private Path locate(TreeEntry entry) {
         return source.isFolder() ? target.root().resolve(entry.path()) : target.root();
+    }
+
+    /** Reports the write errors that a later sync would miss. */
+    void finish() throws IOException {
+        writeback.await();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
@@ -79,7 +80,9 @@ public final class TreeScanner {
         deleteDrafts();
         deleteMetadata();
         boolean isComplete = false;
-        try (PreviousScan cache = previous == null || options.rehash() ? null : PreviousScan.open(previous);
+        try (PreviousScan cache = previous == null || options.rehash()
+                        ? null
+                        : PreviousScan.open(previous, progress.as("checking"));
                 CutListWriter cuts = withCuts ? new CutListWriter(into.cuts()) : null;
                 SnapshotWriter snapshot = target == null ? null : new SnapshotWriter(source, target)) {
             if (cuts != null && cache != null) cuts.buildOn(cache.cutList(), cache.index());
@@ -145,13 +148,13 @@ public final class TreeScanner {
                 if (snapshot != null) snapshot.createSkeleton(draft);
                 ScanOutputs outputs = new ScanOutputs(blockHashes, fileRoots, cuts, snapshot);
                 long bytesRead = new BodyHashing(draft, files, outputs, previous, progress).run();
+                if (snapshot != null) snapshot.finish();
                 ContentId cutList = cuts == null ? null : cuts.finish(draft).orElse(null);
-                Digest bodyRoot = blockHashes.bodyRoot(draft.body().sizeBytes());
+                Manifest manifest = blockHashes.computeManifest(draft.body().layout(), progress.as("indexing"));
                 identities.sync();
                 blockHashes.sync();
-                writeIndex(draft, files, fileRoots, bodyRoot);
-                ContentId body = new ContentId(bodyRoot, draft.body().layout());
-                return new ScanResult(TreeId.of(into.index()), body, cutList, bytesRead, summary);
+                writeIndex(draft, files, fileRoots, manifest.content().root());
+                return new ScanResult(TreeId.of(into.index()), manifest, cutList, bytesRead, summary);
             }
         }
     }

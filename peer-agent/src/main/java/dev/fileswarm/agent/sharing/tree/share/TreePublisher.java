@@ -7,7 +7,6 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
@@ -90,10 +89,7 @@ public final class TreePublisher {
             PushWarnings.report(
                     request, summary, salt.isPresent(), warning, text -> listener.on(new AgentEvent.Warning(text)));
             ContentId cuts = scan.cuts();
-            try (BlockHashFile blockHashes =
-                    BlockHashFile.openReadOnly(folder.metadata().blockHashes())) {
-                folder.writeManifest(blockHashes.manifest(scan.body()));
-            }
+            folder.writeManifest(scan.manifest());
 
             Map<String, String> attributes = new HashMap<>(request.attributes());
             salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));

@@ -15,9 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -85,6 +89,31 @@ class OnePassTest extends ScanFixture {
         new TestTree().file("a", randomBytes(3, MIB + 7)).file("b", "small").writeFolder(source);
 
         assertThat(pushAndCompare(false).id()).isEqualTo(pushAndCompare(true).id());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX) // elsewhere the hole would be read
+    void each_pass_over_a_large_tree_reports_progress() throws Exception {
+        try (RandomAccessFile file = new RandomAccessFile(source.toFile(), "rw")) {
+            file.setLength(1_100L * MIB);
+        }
+        scan();
+        Set<String> steps = new LinkedHashSet<>();
+        HashProgress progress = new HashProgress() {
+            @Override
+            public void hashed(long doneBytes, long totalBytes) {
+                steps.add("hashing");
+            }
+
+            @Override
+            public HashProgress as(String stepName) {
+                return (_, _) -> steps.add(stepName);
+            }
+        };
+
+        TreeScanner.scan(source, ScanOptions.DEFAULT, new TreeMetadata(folder.resolve("next")), latest, progress);
+
+        assertThat(steps).containsExactly("checking", "hashing", "indexing");
     }
 
     private ScanResult pushAndCompare(boolean withSnapshot) throws Exception {
