@@ -112,14 +112,15 @@ public final class NoticeLines {
     /** Which transport carried how much. */
     private static String carriers(Transports transports) {
         if (transports == null || transports.tcpBytes() + transports.udpBytes() == 0) return "";
-        if (transports.udpBytes() == 0) return " over TCP";
+        if (transports.udpBytes() == 0) return " over TCP" + transports.withLanes();
         if (transports.tcpBytes() == 0) return " over UDP " + transports.udpQuality();
         return String.format(
                 Locale.ROOT,
-                ", %,d of them over UDP %s and %,d over TCP",
+                ", %,d of them over UDP %s and %,d over TCP%s",
                 transports.udpBytes(),
                 transports.udpQuality(),
-                transports.tcpBytes());
+                transports.tcpBytes(),
+                transports.withLanes());
     }
 
     private static String because(String why) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TransportsTest {
     private static Transports over(long packets, long lost) {
         LaneFigures lane = new LaneFigures(50_000_000, 50_000_000, 0, 0, packets - lost, lost, 0);
-        return Transports.of(new Carried(0, 2, lane.lossShare(), lane.rttNanos()));
+        return Transports.of(new Carried(0, 2, lane.lossShare(), lane.rttNanos(), 0));
     }
 
     @Test

@@ -12,6 +12,10 @@ final class QueueDepth {
     static final long INITIAL_BYTES = 2 << 20;
     static final long MIN_BYTES = 4 * ChunkLayout.BLOCK_BYTES;
     static final long MAX_BYTES = 32 << 20;
+
+    /** Above 5 Gbit/s in a LAN, {@link #MAX_BYTES} would leave lanes idle. Open requests hold no buffers at either end. */
+    static final long MAX_FAST_BYTES = 256 << 20;
+
     static final int MIN_RUN_BLOCKS = 4;
     static final int MAX_RUN_BLOCKS = 64;
     static final int FIRST_RUN_BLOCKS = 4;
@@ -20,6 +24,7 @@ final class QueueDepth {
     static final int MANY_PEERS = 8;
 
     private static final double SPARE_SECONDS = 0.5;
+    private static final double FAST_SPARE_SECONDS = 0.05;
     private static final int RUNS_IN_DEPTH = 2;
 
     private long capBytes = INITIAL_BYTES;
@@ -36,7 +41,7 @@ final class QueueDepth {
 
     void arrived(long bytes) {
         measured = true;
-        capBytes = Math.min(MAX_BYTES, capBytes + bytes);
+        capBytes = Math.min(MAX_FAST_BYTES, capBytes + bytes);
     }
 
     /** Begins again from the least: the peer had stalled, said that it is busy, or is about to be. */
@@ -49,7 +54,9 @@ final class QueueDepth {
         if (!measured) return Math.min(initialBytes, capBytes);
         double presentBytesPerSecond = Math.max(bytesPerSecond, recentBytesPerSecond);
         double wanted = bytesPerSecond * SPARE_SECONDS + presentBytesPerSecond * 2 * latencySeconds;
-        long bounded = (long) Math.max(MIN_BYTES, Math.min(wanted, MAX_BYTES));
+        double needed = presentBytesPerSecond * (FAST_SPARE_SECONDS + 2 * latencySeconds);
+        long maxBytes = Math.clamp((long) needed, MAX_BYTES, MAX_FAST_BYTES);
+        long bounded = (long) Math.max(MIN_BYTES, Math.min(wanted, maxBytes));
         capBytes = Math.min(capBytes, Math.max(INITIAL_BYTES, 2 * bounded));
         return Math.min(capBytes, bounded);
     }

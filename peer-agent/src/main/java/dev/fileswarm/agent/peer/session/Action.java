@@ -10,12 +10,14 @@ import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Hello;
+import dev.fileswarm.agent.peer.wire.LaneControl;
 import dev.fileswarm.agent.peer.wire.LaneOffer;
 import dev.fileswarm.agent.peer.wire.MirrorFrame;
 import dev.fileswarm.agent.peer.wire.PresentGrant;
 import dev.fileswarm.agent.peer.wire.PrivateText;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -52,9 +54,9 @@ public sealed interface Action {
     /**
      * Read and send blocks, then call {@link Session#answered}.
      *
-     * @param onLane whether the answer goes over datagrams
+     * @param route where the answer goes
      */
-    record ServeBlocks(Request request, boolean onLane) implements Action {}
+    record ServeBlocks(Request request, Route route) implements Action {}
 
     /** Tell whoever talks privately with the other side. */
     record TellPrivate(PrivateText said) implements Action {}
@@ -70,6 +72,9 @@ public sealed interface Action {
 
     /** The other side's lane of this number is over. */
     record EndLane(int number) implements Action {}
+
+    /** The other side opens, accepts or ends a TCP lane. */
+    record ControlLane(LaneControl control) implements Action {}
 
     /** The other side can read compressed blocks. */
     record TakeCompression(AcceptCompression accepted) implements Action {}

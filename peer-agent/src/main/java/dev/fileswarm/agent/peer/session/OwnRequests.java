@@ -10,6 +10,7 @@ import dev.fileswarm.agent.peer.wire.DeltaBlocks;
 import dev.fileswarm.agent.peer.wire.Hashes;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,12 +45,12 @@ final class OwnRequests {
 
     private static final class OpenBlocks implements Open {
         private final Request request;
-        private final boolean onLane;
+        private final Route route;
         private int nextBlock;
 
-        OpenBlocks(Request request, boolean onLane) {
+        OpenBlocks(Request request, Route route) {
             this.request = request;
-            this.onLane = onLane;
+            this.route = route;
             this.nextBlock = request.run().firstBlock();
         }
 
@@ -66,9 +67,9 @@ final class OwnRequests {
         }
     }
 
-    Request askBlocks(ContentId content, BlockRun run, Optional<DeltaBase> base, boolean onLane) {
+    Request askBlocks(ContentId content, BlockRun run, Optional<DeltaBase> base, Route route) {
         Request request = new Request(nextNumber(), content, run, base);
-        open.put(request.request(), new OpenBlocks(request, onLane));
+        open.put(request.request(), new OpenBlocks(request, route));
         return request;
     }
 
@@ -112,14 +113,23 @@ final class OwnRequests {
         return Optional.ofNullable(request).map(Open::content);
     }
 
-    /** Forgets all requests that were to be answered on the lane. @return them */
-    List<Request> cancelLane() {
-        List<Request> lost = new ArrayList<>();
+    /** The open requests for blocks that are to be answered on a route. */
+    List<Request> on(Route route) {
+        List<Request> requests = new ArrayList<>();
         for (Open request : open.values()) {
-            if (request instanceof OpenBlocks blocks && blocks.onLane) lost.add(blocks.request);
+            if (request instanceof OpenBlocks blocks && blocks.route.equals(route)) requests.add(blocks.request);
         }
-        lost.forEach(request -> cancel(request.request()));
-        return lost;
+        return requests;
+    }
+
+    /** The blocks that are still due, for each route that has any. */
+    Map<Route, Integer> backlog() {
+        Map<Route, Integer> due = new HashMap<>();
+        for (Open request : open.values()) {
+            if (request instanceof OpenBlocks blocks)
+                due.merge(blocks.route, blocks.request.run().endBlock() - blocks.nextBlock, Integer::sum);
+        }
+        return due;
     }
 
     /** Forgets all requests for a content. @return their numbers */

@@ -19,6 +19,7 @@ import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Have;
 import dev.fileswarm.agent.peer.wire.HaveMore;
 import dev.fileswarm.agent.peer.wire.Hello;
+import dev.fileswarm.agent.peer.wire.LaneControl;
 import dev.fileswarm.agent.peer.wire.LaneEnd;
 import dev.fileswarm.agent.peer.wire.LaneOffer;
 import dev.fileswarm.agent.peer.wire.LaneRequest;
@@ -29,12 +30,14 @@ import dev.fileswarm.agent.peer.wire.PresentGrant;
 import dev.fileswarm.agent.peer.wire.PrivateText;
 import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.Suggest;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -176,16 +179,16 @@ public final class Session {
     /**
      * Asks for blocks of a followed content.
      *
-     * @param onLane whether they are to come over datagrams
+     * @param route where they are to come
      * @return what to send, with its number; nothing if the content is not followed any more
      */
-    public Optional<Request> requestBlocks(ContentId content, BlockRun run, boolean onLane) {
-        return requestBlocks(content, run, Optional.empty(), onLane);
+    public Optional<Request> requestBlocks(ContentId content, BlockRun run, Route route) {
+        return requestBlocks(content, run, Optional.empty(), route);
     }
 
     /** The same, with a base against which the other side may answer. */
-    public Optional<Request> requestBlocks(ContentId content, BlockRun run, Optional<DeltaBase> base, boolean onLane) {
-        return mayAsk(content) ? Optional.of(ownRequests.askBlocks(content, run, base, onLane)) : Optional.empty();
+    public Optional<Request> requestBlocks(ContentId content, BlockRun run, Optional<DeltaBase> base, Route route) {
+        return mayAsk(content) ? Optional.of(ownRequests.askBlocks(content, run, base, route)) : Optional.empty();
     }
 
     /** This side's request for blocks with this number, if its blocks are still taken. */
@@ -211,10 +214,21 @@ public final class Session {
         return wasOpen && state == State.OPEN ? List.of(new Action.Send(new Cancel(request))) : List.of();
     }
 
+    /** This side's open requests whose answers come on a route. */
+    public List<Request> requestsOn(Route route) {
+        return ownRequests.on(route);
+    }
+
+    /** The blocks that this side still expects, for each route that owes any. */
+    public Map<Route, Integer> backlog() {
+        return ownRequests.backlog();
+    }
+
     /** The lane is over: what was asked for on it has to be asked for again. */
-    public List<Action> laneLost() {
+    public List<Action> laneLost(Route lane) {
         List<Action> actions = new ArrayList<>();
-        for (Request request : ownRequests.cancelLane()) {
+        for (Request request : ownRequests.on(lane)) {
+            ownRequests.cancel(request.request());
             if (state != State.OPEN) continue;
             actions.add(new Action.Send(new Cancel(request.request())));
             actions.add(new Action.TellBusy(request.content(), request.request(), 0));
@@ -298,8 +312,9 @@ public final class Session {
                         ? List.of(new Action.TellSuggested(suggest.content(), suggest.chunks()))
                         : List.of();
             case HashesRequest request -> List.of(theirRequests.take(request));
-            case Request request -> List.of(theirRequests.take(request, false));
-            case LaneRequest(Request request) -> List.of(theirRequests.take(request, true));
+            case Request request -> List.of(theirRequests.take(request, Route.LINK));
+            case LaneRequest(Route lane, Request request) -> List.of(theirRequests.take(request, lane));
+            case LaneControl control -> List.of(new Action.ControlLane(control));
             case LaneOffer offer -> List.of(new Action.TakeLaneOffer(offer));
             case LaneEnd end -> List.of(new Action.EndLane(end.number()));
             case Blocks blocks -> optional(ownRequests.take(blocks));

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.util.HashSet;
 import java.util.Set;
@@ -16,11 +17,11 @@ final class TheirRequests {
 
     private final Set<Integer> open = new HashSet<>();
 
-    Action take(Request request, boolean onLane) throws WireException {
+    Action take(Request request, Route route) throws WireException {
         if (!request.content().layout().contains(request.run())) {
             return refuse(request.request(), request.run() + " is not in the content");
         }
-        return begin("REQUEST", request.request()) ? new Action.ServeBlocks(request, onLane) : busy(request.request());
+        return begin("REQUEST", request.request()) ? new Action.ServeBlocks(request, route) : busy(request.request());
     }
 
     Action take(HashesRequest request) throws WireException {

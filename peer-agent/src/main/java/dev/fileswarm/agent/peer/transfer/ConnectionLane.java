@@ -5,11 +5,11 @@ import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.transport.LaneFigures;
 import dev.fileswarm.agent.peer.transport.Lanes;
 import dev.fileswarm.agent.peer.transport.Link;
-import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.LaneEnd;
 import dev.fileswarm.agent.peer.wire.LaneOffer;
 import dev.fileswarm.agent.peer.wire.LaneRequest;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,37 +43,23 @@ final class ConnectionLane {
         OPEN
     }
 
-    /** What the lane needs of its connection. */
-    interface Connection {
-        /** Has it sent over the link. The lock is held. */
-        void send(Frame frame);
-
-        /** Starts what reads and writes the lane. The lock is held. */
-        RunningLane start(Lane lane);
-
-        /** The lane is over, and what was asked for on it lost. Called without the lock, on the lanes' thread. */
-        void lost();
-
-        long nowNanos();
-    }
-
     private final Link link;
     private final Lanes lanes;
     private final ReentrantLock lock;
-    private final Connection connection;
+    private final LaneHost connection;
 
     private final LaneChoice choice = new LaneChoice();
     private State state = State.NONE;
     private LaneOffer ours; // of the lane, or of the keys, that is being agreed on
     private int number; // of the last that was agreed on
-    private RunningLane running; // from PROVING on
+    private RunningLane<Lane> running; // from PROVING on
     private final ArrayDeque<Request> waiting = new ArrayDeque<>();
     private long notBeforeNanos;
     private boolean hasFailed;
     private boolean isClosed;
     private LaneFigures lastFigures;
 
-    ConnectionLane(Link link, Lanes lanes, ReentrantLock lock, Connection connection) {
+    ConnectionLane(Link link, Lanes lanes, ReentrantLock lock, LaneHost connection) {
         this.link = link;
         this.lanes = lanes;
         this.lock = lock;
@@ -94,7 +80,7 @@ final class ConnectionLane {
         };
     }
 
-    /** A content is followed where none was. */
+    /** The time since blocks were last counted does not count for the choice. */
     void resumed() {
         choice.resumed(connection.nowNanos());
     }
@@ -214,7 +200,7 @@ final class ConnectionLane {
         PeerAddress target = new PeerAddress(address.host(), address.tcpPort(), port);
         Listener listener = new Listener();
         Lane lane = lanes.open(material, link.isDialled(), target, listener);
-        running = connection.start(lane);
+        running = connection.start(lane, Route.UDP);
         running.number(number);
         listener.of = running;
         state = State.PROVING;
@@ -231,12 +217,12 @@ final class ConnectionLane {
         if (running != null) running.lane().close();
         running = null;
         waiting.clear(); // the session counts them as lost
-        Thread.ofVirtual().name("fileswarm-lane-lost").start(connection::lost);
+        connection.lost(Route.UDP);
     }
 
     /** Hears of one lane, on the lanes' thread. */
     private final class Listener implements dev.fileswarm.agent.peer.transport.LaneListener {
-        private RunningLane of; // guarded by lock
+        private RunningLane<Lane> of; // guarded by lock
 
         @Override
         public void heard() {

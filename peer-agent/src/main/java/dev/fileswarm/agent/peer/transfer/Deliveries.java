@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.peer.session.Action;
+import dev.fileswarm.agent.peer.wire.Route;
 import java.util.List;
 
 /** Hands over what a session learned to whoever waits for it. Called by readers, without the connection's lock. */
@@ -15,13 +16,13 @@ final class Deliveries {
         this.followers = followers;
     }
 
-    /** @param onLane whether it came over datagrams */
-    void deliver(List<Action> actions, boolean onLane) {
-        deliver(actions, onLane, 0);
+    /** @param route where it came */
+    void deliver(List<Action> actions, Route route) {
+        deliver(actions, route, 0);
     }
 
     /** Delivers what a frame has brought whose blocks were this many bytes shorter on the wire. */
-    void deliver(List<Action> actions, boolean onLane, int savedBytes) {
+    void deliver(List<Action> actions, Route route, int savedBytes) {
         for (Action action : actions) {
             switch (action) {
                 case Action.Opened opened -> connection.opened(opened.theirs());
@@ -34,7 +35,7 @@ final class Deliveries {
                 case Action.TakeGrant taken -> connection.takeGrant(taken.presented());
                 case Action.ServeBlocks asked -> owner.asked(connection, asked.request());
                 case Action.GiveBlocks got -> {
-                    connection.came(got.content(), got.data().remaining(), onLane);
+                    connection.came(got.content(), got.data().remaining(), route);
                     if (savedBytes > 0) followers.tell(got.content(), follower -> follower.compressed(savedBytes));
                     followers.tell(
                             got.content(),
@@ -56,6 +57,7 @@ final class Deliveries {
                         Action.StopServing _,
                         Action.TakeLaneOffer _,
                         Action.EndLane _,
+                        Action.ControlLane _,
                         Action.TakeCompression _,
                         Action.Close _ -> {} // the connection has queued them
             }

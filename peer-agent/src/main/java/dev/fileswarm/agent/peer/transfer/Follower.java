@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hears what one linked peer says about one content. Called on that link's reader thread, one call at a time; while a call
+ * Hears what one linked peer says about one content. Called on the reader of that link or of a lane, one call at a time; while a call
  * lasts nothing more is read from the link, which is how a slow disk holds back a fast peer.
  */
 public interface Follower {

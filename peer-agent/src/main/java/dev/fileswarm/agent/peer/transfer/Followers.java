@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Who follows which content on a connection. The map is read and changed with the connection's lock held; followers are called
- * without it, one at a time, since the link and its lane each have a reader.
+ * without it, one at a time, since the link and its lanes each have a reader.
  */
 final class Followers {
     private static final Logger log = LoggerFactory.getLogger(Followers.class);

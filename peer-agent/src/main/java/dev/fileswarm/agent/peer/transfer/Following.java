@@ -9,6 +9,7 @@ final class Following {
     final Optional<IncomingDeltas> deltas;
     private long tcpBytes; // guarded by the connection's lock
     private long udpBytes; // guarded by the connection's lock
+    private int tcpLanes; // guarded by the connection's lock
 
     Following(Follower follower, TransportChoice choice) {
         this.follower = follower;
@@ -19,6 +20,14 @@ final class Following {
     void came(boolean onLane, int bytes) {
         if (onLane) udpBytes += bytes;
         else tcpBytes += bytes;
+    }
+
+    void usedLanes(int count) {
+        tcpLanes = Math.max(tcpLanes, count);
+    }
+
+    int tcpLanes() {
+        return tcpLanes;
     }
 
     long tcpBytes() {

@@ -1,17 +1,18 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.peer.transport.Lane;
+import dev.fileswarm.agent.base.model.PeerAddress;
+import dev.fileswarm.agent.peer.transport.FrameChannel;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Busy;
+import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.CompressedBlocks;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.Refuse;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.io.IOException;
 import java.util.Locale;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,46 +20,39 @@ import org.slf4j.LoggerFactory;
 final class LaneThreads {
     private static final Logger log = LoggerFactory.getLogger(LaneThreads.class);
 
-    private final Lane lane;
-    private final String address;
-    private final Reader reader;
+    private final FrameChannel lane;
+    private final Route route;
+    private final PeerConnection connection;
+    private final PeerAddress address;
 
-    /** Who takes what comes. Called without the connection's lock. */
-    interface Reader {
-        /** @return whether more is wanted */
-        boolean received(Frame answer) throws WireException;
-
-        void broken(WireException why);
-
-        void failed();
-    }
-
-    /** @param address of the other side, for names of threads and the log */
-    LaneThreads(Lane lane, String address, Reader reader) {
+    LaneThreads(FrameChannel lane, Route route, PeerConnection connection) {
         this.lane = lane;
-        this.address = address;
-        this.reader = reader;
+        this.route = route;
+        this.connection = connection;
+        this.address = connection.address();
     }
 
-    void start(LinkWriter writer, Supplier<PeerName> peer) {
-        Thread.ofVirtual().name("fileswarm-lane-write-" + address).start(() -> write(writer, peer));
+    void start(LinkWriter writer) {
+        Thread.ofVirtual().name("fileswarm-lane-write-" + address).start(() -> write(writer));
         Thread.ofVirtual().name("fileswarm-lane-read-" + address).start(this::read);
     }
 
     /** A lane holds nothing but answers. */
     private void read() {
         try {
-            Frame frame = lane.receive();
-            while (frame != null && reader.received(requireAnswer(frame))) frame = lane.receive();
+            for (Frame frame = lane.receive(); frame != null && connection.isOpen(); frame = lane.receive()) {
+                connection.take(requireAnswer(frame), route);
+            }
         } catch (WireException e) {
-            reader.broken(e);
+            connection.close(CloseReason.PROTOCOL_ERROR, e.getMessage());
         } catch (IOException e) {
             log.debug("Lane to {}: {}", address, e.getMessage());
         } catch (RuntimeException e) {
             log.error("The lane to {} failed", address, e);
-            reader.failed();
+            connection.close(CloseReason.DONE, "internal error");
         } finally {
             lane.close();
+            if (route.isTcpLane()) connection.endLane(route);
         }
     }
 
@@ -72,9 +66,9 @@ final class LaneThreads {
                 + frame.getClass().getSimpleName().toUpperCase(Locale.ROOT));
     }
 
-    private void write(LinkWriter writer, Supplier<PeerName> peer) {
+    private void write(LinkWriter writer) {
         try {
-            writer.writeAll(peer);
+            writer.writeAll(connection::name);
         } catch (IOException e) {
             log.debug("Lane to {}: {}", address, e.getMessage());
         } catch (InterruptedException e) {

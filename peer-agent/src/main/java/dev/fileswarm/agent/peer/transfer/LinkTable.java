@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
+import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.session.HelloCheck.Rejection;
 import dev.fileswarm.agent.peer.wire.CloseReason;
@@ -67,6 +68,10 @@ final class LinkTable {
 
     synchronized Optional<PeerConnection> find(PeerName name) {
         return Optional.ofNullable(links.get(name)).filter(PeerConnection::isOpen);
+    }
+
+    Optional<PeerConnection> find(PeerKey key) {
+        return all().stream().filter(link -> link.key().equals(key)).findFirst();
     }
 
     synchronized void remove(PeerConnection connection) {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.peer.transfer;
 import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.Frame;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
@@ -36,7 +37,7 @@ record LinkThreads(Link link, PeerConnection connection) {
             while (connection.ending().isEmpty()) {
                 Frame frame = link.receive();
                 if (frame == null) connection.lost("closed without a goodbye");
-                else connection.take(frame, /* onLane= */ false);
+                else connection.take(frame, Route.LINK);
             }
         } catch (WireException e) {
             connection.close(CloseReason.PROTOCOL_ERROR, e.getMessage());

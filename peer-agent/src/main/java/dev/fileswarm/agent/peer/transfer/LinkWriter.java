@@ -25,13 +25,13 @@ final class LinkWriter {
     private final Condition hasWork;
     private final Outbox outbox; // guarded by lock
     private final Uploads uploads;
+    private final LinkSlot slot;
     private final Function<ContentId, Scope> peerScopes;
     private final BlockEncoder encoder;
     private final Consumer<ServeJob> onServed; // called with the lock held
     private final Clock clock;
 
-    private ByteBuffer uploadBuffer; // guarded by lock; null while this link has no upload slot
-    private long slotSinceNanos; // guarded by lock
+    private ByteBuffer uploadBuffer; // guarded by lock; null while this writer is not in the slot
     private boolean awaitsNews; // guarded by lock; whether the writer wakes by itself when news is due
     private boolean hasEnded; // guarded by lock
 
@@ -45,6 +45,7 @@ final class LinkWriter {
             ReentrantLock lock,
             Outbox outbox,
             Uploads uploads,
+            LinkSlot slot,
             Function<ContentId, Scope> peerScopes,
             LinkCompression compression,
             Consumer<ServeJob> onServed,
@@ -54,6 +55,7 @@ final class LinkWriter {
         this.hasWork = lock.newCondition();
         this.outbox = outbox;
         this.uploads = uploads;
+        this.slot = slot;
         this.peerScopes = peerScopes;
         this.encoder = new BlockEncoder(uploads, compression);
         this.onServed = onServed;
@@ -73,9 +75,8 @@ final class LinkWriter {
         if (hasEnded) return false; // nobody would give a slot back
         if (job instanceof ServeJob.OfHashes(HashesRequest asked))
             return uploads.gate().mayTell(asked);
-        if (uploadBuffer != null) return uploads.gate().mayGoOn(slotSinceNanos);
-        uploadBuffer = uploads.gate().tryEnter();
-        slotSinceNanos = clock.nanos();
+        if (uploadBuffer != null) return slot.mayGoOn();
+        if (slot.enter()) uploadBuffer = uploads.gate().takeBuffer();
         return uploadBuffer != null;
     }
 
@@ -187,7 +188,8 @@ final class LinkWriter {
 
     private void leaveSlotLocked() {
         if (uploadBuffer == null) return;
-        uploads.gate().leave(uploadBuffer);
+        slot.leave();
+        uploads.gate().returnBuffer(uploadBuffer);
         uploadBuffer = null;
     }
 }

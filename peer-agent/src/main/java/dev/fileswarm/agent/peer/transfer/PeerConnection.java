@@ -12,7 +12,7 @@ import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.session.Action;
 import dev.fileswarm.agent.peer.session.HelloCheck;
 import dev.fileswarm.agent.peer.session.Session;
-import dev.fileswarm.agent.peer.transport.Lane;
+import dev.fileswarm.agent.peer.transport.FrameChannel;
 import dev.fileswarm.agent.peer.transport.LaneFigures;
 import dev.fileswarm.agent.peer.transport.Lanes;
 import dev.fileswarm.agent.peer.transport.Link;
@@ -23,11 +23,14 @@ import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Hello;
+import dev.fileswarm.agent.peer.wire.LaneControl;
 import dev.fileswarm.agent.peer.wire.LaneOffer;
+import dev.fileswarm.agent.peer.wire.LaneRequest;
 import dev.fileswarm.agent.peer.wire.MirrorFrame;
 import dev.fileswarm.agent.peer.wire.PresentGrant;
 import dev.fileswarm.agent.peer.wire.PrivateText;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.Suggest;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.util.List;
@@ -61,6 +64,10 @@ final class PeerConnection implements Leading.Led {
     private final Deliveries deliveries;
     private final BlockDecoder decoder;
     private final ConnectionLane lane; // guarded by lock
+    private final TcpLanes tcpLanes; // guarded by lock
+    private final LaneScheduler scheduler; // guarded by lock
+    private final LinkSlot slot; // guarded by lock
+    private final LaneBudget laneBudget;
 
     private volatile PeerName name; // set once, when the session opens
     private volatile long openedNanos;
@@ -95,6 +102,7 @@ final class PeerConnection implements Leading.Led {
     PeerConnection(
             Link link,
             Lanes lanes,
+            LaneBudget laneBudget,
             Hello ours,
             HelloCheck check,
             LinkGrants grants,
@@ -110,12 +118,20 @@ final class PeerConnection implements Leading.Led {
         this.idleSinceNanos = clock.nanos();
         this.session = new Session(ours, check, settings.times(), clock.nanos());
         this.compression = new LinkCompression(settings.compression(), clock);
-        this.writer = new LinkWriter(link, lock, outbox, uploads, grants::scopeOf, compression, this::served, clock);
         this.uploads = uploads;
+        this.slot = new LinkSlot(uploads.gate(), clock);
+        this.writer = writerFor(link, outbox);
         this.followers = new Followers(lock);
         this.decoder = new BlockDecoder(lock, session, followers, compression);
         this.deliveries = new Deliveries(this, owner, followers);
         this.lane = new ConnectionLane(link, lanes, lock, new LaneConnection());
+        this.laneBudget = laneBudget;
+        this.tcpLanes = new TcpLanes(link, laneBudget, lock, new LaneConnection());
+        this.scheduler = new LaneScheduler(tcpLanes, session, link, clock.nanos());
+    }
+
+    private LinkWriter writerFor(FrameChannel channel, Outbox work) {
+        return new LinkWriter(channel, lock, work, uploads, slot, grants::scopeOf, compression, this::served, clock);
     }
 
     void start() {
@@ -202,9 +218,10 @@ final class PeerConnection implements Leading.Led {
                     .filter(_ -> compression.mayRequestDeltas(content))
                     .flatMap(following -> following.deltas)
                     .flatMap(deltas -> deltas.baseFor(content, run));
-            Optional<Request> request = session.requestBlocks(content, run, base, onLane);
+            Route route = onLane ? Route.UDP : scheduler.nextRoute();
+            Optional<Request> request = session.requestBlocks(content, run, base, route);
             if (onLane) request.ifPresent(lane::request);
-            else request.ifPresent(this::send);
+            else request.ifPresent(asked -> send(route.isTcpLane() ? new LaneRequest(route, asked) : asked));
             return request.map(Request::request).orElse(0);
         } finally {
             lock.unlock();
@@ -246,7 +263,8 @@ final class PeerConnection implements Leading.Led {
         try {
             return followers
                     .of(content)
-                    .map(following -> Carried.of(following.tcpBytes(), following.udpBytes(), lane.figures()))
+                    .map(following -> Carried.of(
+                            following.tcpBytes(), following.udpBytes(), lane.figures(), following.tcpLanes()))
                     .orElse(Carried.NOTHING);
         } finally {
             lock.unlock();
@@ -263,6 +281,30 @@ final class PeerConnection implements Leading.Led {
         lock.lock();
         try {
             return lane.figures();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Takes over a connection that this link's key has dialled as a lane. */
+    void acceptLane(Link socket) {
+        locked(() -> tcpLanes.accept(socket));
+    }
+
+    void endLane(Route route) {
+        locked(() -> tcpLanes.end(route, "its connection closed"));
+    }
+
+    /** Sets the number of inbound TCP lanes, until the tuner changes it. */
+    void resizeLanes(int count) {
+        locked(() -> scheduler.resize(count));
+    }
+
+    /** The TCP lanes that run in one direction. */
+    List<Route> tcpLanes(TcpLanes.Direction direction) {
+        lock.lock();
+        try {
+            return tcpLanes.running(direction);
         } finally {
             lock.unlock();
         }
@@ -417,6 +459,8 @@ final class PeerConnection implements Leading.Led {
             if (nowNanos - idleSinceNanos >= settings.idle().toNanos()) {
                 return session.close(CloseReason.DONE, "not needed for a while");
             }
+            tcpLanes.tick(nowNanos);
+            scheduler.tick(nowNanos);
             return session.tick(nowNanos);
         });
         if (ending != null && nowNanos - endNanos >= settings.farewell().toNanos()) link.close();
@@ -431,11 +475,10 @@ final class PeerConnection implements Leading.Led {
         run(() -> session.lost(why));
     }
 
-    /** Called by the reader of the link or of its lane. */
-    void take(Frame frame, boolean onLane) throws WireException {
+    /** Called by the reader of the link or of a lane. */
+    void take(Frame frame, Route route) throws WireException {
         BlockDecoder.Decoded decoded = decoder.decode(frame);
-        deliveries.deliver(
-                queued(() -> session.received(decoded.frame(), clock.nanos())), onLane, decoded.savedBytes());
+        deliveries.deliver(queued(() -> session.received(decoded.frame(), clock.nanos())), route, decoded.savedBytes());
     }
 
     void bidFarewell() {
@@ -446,6 +489,13 @@ final class PeerConnection implements Leading.Led {
 
     private void served(ServeJob job) {
         session.answered(job.request());
+    }
+
+    private void locked(Runnable step) {
+        run(() -> {
+            step.run();
+            return List.of();
+        });
     }
 
     /** Runs a command of the session; what is left to do afterwards never needs the reader. */
@@ -469,16 +519,17 @@ final class PeerConnection implements Leading.Led {
         for (Action action : actions) {
             switch (action) {
                 case Action.Send(Frame frame) -> send(frame);
-                case Action.ServeBlocks(Request request, boolean onLane) ->
-                    serve(new ServeJob.OfBlocks(request), onLane);
-                case Action.ServeHashes(HashesRequest request) -> serve(new ServeJob.OfHashes(request), false);
+                case Action.ServeBlocks(Request request, Route route) -> serve(new ServeJob.OfBlocks(request), route);
+                case Action.ServeHashes(HashesRequest request) -> serve(new ServeJob.OfHashes(request), Route.LINK);
                 case Action.StopServing(int request) -> {
                     outbox.dropJob(request);
                     lane.dropJob(request);
+                    tcpLanes.dropJob(request);
                 }
                 case Action.TakeLaneOffer(LaneOffer offer) -> takeOffer(offer);
                 case Action.TakeCompression(AcceptCompression accepted) ->
                     compression.peerAccepts(accepted).ifPresent(this::send);
+                case Action.ControlLane(LaneControl control) -> controlLane(control);
                 case Action.EndLane(int number) -> lane.ended(number);
                 case Action.AnnounceHeld(ContentId content) -> outbox.news().addHeld(content);
                 case Action.TellHeld(ContentId content, ChunkSet held) -> {
@@ -514,13 +565,33 @@ final class PeerConnection implements Leading.Led {
         }
     }
 
-    private void serve(ServeJob job, boolean onLane) {
-        if (onLane ? lane.serve(job) : writer.mayServe(job)) {
-            if (!onLane) outbox.addJob(job);
-        } else {
-            session.answered(job.request());
-            send(writer.busy(job));
+    private void controlLane(LaneControl control) {
+        try {
+            tcpLanes.received(control);
+        } catch (WireException e) {
+            queue(session.broken(e));
         }
+    }
+
+    private void serve(ServeJob job, Route route) {
+        if (tryServe(job, route)) return;
+        session.answered(job.request());
+        send(writer.busy(job));
+    }
+
+    private boolean tryServe(ServeJob job, Route route) {
+        if (route.equals(Route.UDP)) return lane.serve(job);
+        if (route.isTcpLane()) {
+            uploads.ledger()
+                    .usedLanes(
+                            name,
+                            job.content(),
+                            tcpLanes(TcpLanes.Direction.OUTBOUND).size());
+            return tcpLanes.serve(route, job);
+        }
+        if (!writer.mayServe(job)) return false;
+        outbox.addJob(job);
+        return true;
     }
 
     private void end(Action.Close close) {
@@ -528,6 +599,7 @@ final class PeerConnection implements Leading.Led {
         ending = close;
         outbox.close();
         lane.close();
+        tcpLanes.close();
     }
 
     void opened(Hello theirs) {
@@ -537,58 +609,46 @@ final class PeerConnection implements Leading.Led {
     }
 
     /** Counts bytes of a content that came, before its follower hears of them. */
-    void came(ContentId content, int bytes, boolean onLane) {
+    void came(ContentId content, int bytes, Route route) {
+        boolean isUdp = route.equals(Route.UDP);
         lock.lock();
         try {
-            followers.of(content).ifPresent(following -> following.came(onLane, bytes));
+            followers.of(content).ifPresent(following -> {
+                following.came(isUdp, bytes);
+                if (route.isTcpLane()) following.usedLanes(scheduler.laneCount());
+            });
+            long totalBytes = laneBudget.countReceived(bytes);
+            if (!isUdp) scheduler.received(content, bytes, totalBytes, clock.nanos());
+            if (!isUdp && scheduler.isInTrial()) {
+                lane.resumed(); // UDP is compared with TCP at its best
+                return;
+            }
         } finally {
             lock.unlock();
         }
-        lane.came(bytes, onLane);
+        lane.came(bytes, isUdp);
     }
 
-    /** What the lane needs of this connection. */
-    private final class LaneConnection implements ConnectionLane.Connection, LaneThreads.Reader {
+    /** What the lanes need of this connection. */
+    private final class LaneConnection implements LaneHost {
         @Override
         public void send(Frame frame) {
             PeerConnection.this.send(frame);
         }
 
         @Override
-        public RunningLane start(Lane started) {
+        public <C extends FrameChannel> RunningLane<C> start(C channel, Route route) {
             Outbox laneOutbox = new Outbox();
-            LinkWriter laneWriter = new LinkWriter(
-                    started,
-                    lock,
-                    laneOutbox,
-                    uploads,
-                    grants::scopeOf,
-                    compression,
-                    PeerConnection.this::served,
-                    clock);
-            new LaneThreads(started, link.remoteAddress().toString(), this).start(laneWriter, () -> name);
-            return new RunningLane(started, laneOutbox, laneWriter);
+            LinkWriter laneWriter = writerFor(channel, laneOutbox);
+            new LaneThreads(channel, route, PeerConnection.this).start(laneWriter);
+            return new RunningLane<>(channel, laneOutbox, laneWriter);
         }
 
         @Override
-        public boolean received(Frame answer) throws WireException {
-            take(answer, true);
-            return ending == null;
-        }
-
-        @Override
-        public void broken(WireException why) {
-            run(() -> session.broken(why));
-        }
-
-        @Override
-        public void failed() {
-            run(() -> session.close(CloseReason.DONE, "internal error"));
-        }
-
-        @Override
-        public void lost() {
-            deliveries.deliver(queued(session::laneLost), true);
+        public void lost(Route route) {
+            Thread.ofVirtual()
+                    .name("fileswarm-lane-lost")
+                    .start(() -> deliveries.deliver(queued(() -> session.laneLost(route)), route));
         }
 
         @Override

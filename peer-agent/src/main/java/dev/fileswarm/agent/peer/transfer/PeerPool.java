@@ -45,6 +45,7 @@ public final class PeerPool implements AutoCloseable {
     private final PoolSettings settings;
     private final Clock clock;
     private final Lanes lanes;
+    private final LaneBudget laneBudget;
     private final SecureRandom random = new SecureRandom();
 
     private final MirrorCalls mirrorCalls = new MirrorCalls();
@@ -86,6 +87,7 @@ public final class PeerPool implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         this.ledger = new UploadLedger(listener, clock, settings.uploadPause());
+        this.laneBudget = new LaneBudget(ledger::receivers, clock);
         UploadGate gate = new UploadGate(
                 settings.maxUploadLinks(),
                 connections::size,
@@ -119,10 +121,14 @@ public final class PeerPool implements AutoCloseable {
         return dialling.connect(name, key, addresses);
     }
 
-    /** Takes over a link that somebody else dialled. */
+    /** Takes over a link or a TCP lane that somebody else dialled. */
     public void accept(Link link) {
         if (isClosed) {
             link.close();
+            return;
+        }
+        if (link.isLane()) {
+            table.find(link.remoteKey()).ifPresentOrElse(connection -> connection.acceptLane(link), link::close);
             return;
         }
         AutoCloseable oldest = unopened.begin(link);
@@ -233,7 +239,16 @@ public final class PeerPool implements AutoCloseable {
                 .or(() -> table.checkPlace(hello.name(), link.isDialled()));
         LinkGrants grants = new LinkGrants(membership, link.remoteKey(), clock);
         PeerConnection connection = new PeerConnection(
-                link, lanes, hello(), check, grants, uploads, new ConnectionOwner(opening, link), settings, clock);
+                link,
+                lanes,
+                laneBudget,
+                hello(),
+                check,
+                grants,
+                uploads,
+                new ConnectionOwner(opening, link),
+                settings,
+                clock);
         connections.put(connection, opening);
         connection.start();
         if (isClosed) connection.close(CloseReason.SHUTTING_DOWN, "this peer is shutting down");

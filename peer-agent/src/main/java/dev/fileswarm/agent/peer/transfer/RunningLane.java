@@ -1,21 +1,23 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.peer.transport.Lane;
+import dev.fileswarm.agent.peer.transport.FrameChannel;
+import dev.fileswarm.agent.peer.wire.Frame;
+import java.time.Duration;
 
 /** A lane with what is to be sent on it. Its methods are called with the connection's lock held. */
-final class RunningLane {
-    private final Lane lane;
+final class RunningLane<C extends FrameChannel> {
+    private final C lane;
     private final Outbox outbox;
     private final LinkWriter writer;
     private int number;
 
-    RunningLane(Lane lane, Outbox outbox, LinkWriter writer) {
+    RunningLane(C lane, Outbox outbox, LinkWriter writer) {
         this.lane = lane;
         this.outbox = outbox;
         this.writer = writer;
     }
 
-    Lane lane() {
+    C lane() {
         return lane;
     }
 
@@ -34,6 +36,15 @@ final class RunningLane {
         outbox.addJob(job);
         writer.wake();
         return true;
+    }
+
+    void send(Frame frame) {
+        outbox.add(frame);
+        writer.wake();
+    }
+
+    boolean isStalled(long nowNanos, Duration limit) {
+        return writer.isStalled(nowNanos, limit);
     }
 
     void dropJob(int request) {

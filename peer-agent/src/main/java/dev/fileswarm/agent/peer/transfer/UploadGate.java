@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * The permits that all uploads share. A link that is served has a slot, and with it a buffer; each read has a permit, given in
+ * The permits that all uploads share. A link that is served has a slot, and a buffer for each writer; each read has a permit, given in
  * the order of asking, which is what makes links take turns. Thread-safe.
  */
 final class UploadGate {
@@ -35,15 +35,21 @@ final class UploadGate {
         this.readPatienceNanos = readPatience.toNanos();
     }
 
-    /** The buffer of a slot; null if all slots are taken. */
-    synchronized ByteBuffer tryEnter() {
-        if (!slots.enter(clock.nanos())) return null;
+    /** Takes a slot, unless all are taken. */
+    synchronized boolean tryEnter() {
+        return slots.enter(clock.nanos());
+    }
+
+    synchronized ByteBuffer takeBuffer() {
         return spareBuffers.isEmpty() ? ByteBuffer.allocateDirect(Blocks.MAX_DATA_BYTES) : spareBuffers.pop();
     }
 
     /** Gives a slot back. */
-    synchronized void leave(ByteBuffer buffer) {
+    synchronized void leave() {
         slots.leave();
+    }
+
+    synchronized void returnBuffer(ByteBuffer buffer) {
         spareBuffers.push(buffer);
     }
 

@@ -43,6 +43,7 @@ final class UploadLedger {
         private long udpBytes; // on lanes that came about
         private long unprovenBytes; // on the lane, of which nothing had been acknowledged by then
         private Lane lane; // the last that something was sent on; null if there was none
+        private int tcpLanes;
         private boolean isRefusedTheRest;
 
         Running(long startNanos) {
@@ -100,6 +101,17 @@ final class UploadLedger {
         }
     }
 
+    /** Records how many TCP lanes an upload has now. */
+    synchronized void usedLanes(PeerName peer, ContentId content, int count) {
+        Running upload = running.get(new Key(peer, content));
+        if (upload != null) upload.tcpLanes = Math.max(upload.tcpLanes, count);
+    }
+
+    /** The number of peers with a running upload. */
+    synchronized int receivers() {
+        return (int) running.keySet().stream().map(Key::peer).distinct().count();
+    }
+
     /** Something is not given. Told once a minute for each reason: whoever is refused may ask for every block. */
     void refused(PeerName peer, ContentId content, RefuseReason reason) {
         long nowNanos = clock.nanos();
@@ -151,7 +163,7 @@ final class UploadLedger {
         running.forEach((key, upload) -> active.add(new ActiveUpload(
                 key.peer(),
                 key.content(),
-                Carried.of(upload.tcpBytes, upload.udpBytes, null),
+                Carried.of(upload.tcpBytes, upload.udpBytes, null, upload.tcpLanes),
                 Duration.ofNanos(clock.nanos() - upload.startNanos))));
         return active;
     }
@@ -174,7 +186,7 @@ final class UploadLedger {
                 addFinished(upload.unprovenBytes);
                 upload.prove();
             }
-            Carried carried = Carried.of(upload.tcpBytes, upload.udpBytes, figures);
+            Carried carried = Carried.of(upload.tcpBytes, upload.udpBytes, figures, upload.tcpLanes);
             log.info(
                     "Upload of {} to {} ends after {} in {} ms: {}",
                     key.content().shortForm(),

@@ -51,6 +51,10 @@ final class Uploads {
         return gate;
     }
 
+    UploadLedger ledger() {
+        return ledger;
+    }
+
     Frame busy(ServeJob job) {
         return new Busy(job.request(), gate.busyMillis(job));
     }

@@ -12,6 +12,15 @@ public interface Link extends FrameChannel {
     /** Whether this side dialled. */
     boolean isDialled();
 
+    /** Whether this connection was dialled as a TCP lane of another link. */
+    boolean isLane();
+
+    /** Dials the address of this link again, for a TCP lane. The caller checks whose key answered. */
+    Link dialLane() throws IOException;
+
+    /** Whether an upload limit applies to what this side sends. */
+    boolean isUploadLimited();
+
     /** The shortest round trip so far, in ns, without the time that either side's code takes; empty where nobody knows. */
     OptionalLong leastRttNanos();
 

@@ -21,6 +21,7 @@ public sealed interface Frame
                 Pong,
                 LaneOffer,
                 LaneEnd,
+                LaneControl,
                 LaneRequest,
                 AcceptCompression,
                 CompressedBlocks,

@@ -45,7 +45,7 @@ public final class FrameCodec {
                         + FrameType.deltaRequestLength(request.base()
                                 .map(base -> base.matches().size())
                                 .orElse(0));
-            case LaneRequest(Request request) -> roomFor(request);
+            case LaneRequest(Route _, Request request) -> Long.BYTES + roomFor(request);
             case Hashes hashes -> SMALL_FRAME_BYTES + hashes.hashes().length;
             case HaveMore more -> SMALL_FRAME_BYTES + 4 * more.chunks().size();
             case Suggest suggest -> SMALL_FRAME_BYTES + 4 * suggest.chunks().size();
@@ -65,6 +65,7 @@ public final class FrameCodec {
                     Pong _,
                     LaneOffer _,
                     LaneEnd _,
+                    LaneControl _,
                     AcceptCompression _ -> SMALL_FRAME_BYTES;
         };
     }

@@ -61,6 +61,9 @@ final class FrameReader {
             case LANE_REQUEST -> new LaneRequest(request());
             case DELTA_REQUEST -> deltaRequest();
             case DELTA_LANE_REQUEST -> new LaneRequest(deltaRequest());
+            case TCP_LANE -> new LaneControl(LaneControl.Step.ofCode(body.u8("step")), tcpLane());
+            case TCP_LANE_REQUEST -> new LaneRequest(tcpLane(), request());
+            case DELTA_TCP_LANE_REQUEST -> new LaneRequest(tcpLane(), deltaRequest());
             case DELTA_BLOCKS ->
                 new DeltaBlocks(
                         body.number(),
@@ -154,6 +157,10 @@ final class FrameReader {
         Check.range("kind", kind, 0, PrivateText.Kind.values().length - 1);
         return new PrivateText(
                 PrivateText.Kind.values()[kind], body.number(), body.text("text", PrivateText.MAX_TEXT_BYTES));
+    }
+
+    private Route tcpLane() {
+        return Route.tcpLane(body.u64("lane"));
     }
 
     private Request deltaRequest() {

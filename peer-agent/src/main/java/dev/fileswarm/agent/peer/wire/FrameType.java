@@ -31,7 +31,10 @@ enum FrameType {
     GRANT(0x83, 1 + FrameType.CONTENT + 2, 1 + FrameType.CONTENT + 2 + Grant.MAX_TEXT_BYTES),
     DELTA_REQUEST(0x84, deltaRequestLength(1), deltaRequestLength(DeltaBase.MAX_MATCHES)),
     DELTA_LANE_REQUEST(0x85, deltaRequestLength(1), deltaRequestLength(DeltaBase.MAX_MATCHES)),
-    DELTA_BLOCKS(0x86, 1 + 17 + 1, 1 + 17 + Blocks.MAX_DATA_BYTES - 1);
+    DELTA_BLOCKS(0x86, 1 + 17 + 1, 1 + 17 + Blocks.MAX_DATA_BYTES - 1),
+    TCP_LANE(0x8A, 1 + 1 + 8),
+    TCP_LANE_REQUEST(0x8B, 1 + 8 + 4 + FrameType.CONTENT + 4 + 4 + 4),
+    DELTA_TCP_LANE_REQUEST(0x8C, 8 + deltaRequestLength(1), 8 + deltaRequestLength(DeltaBase.MAX_MATCHES));
 
     /** Bytes of a content id. */
     static final int CONTENT = Digest.BYTES + 8 + 1 + 8;

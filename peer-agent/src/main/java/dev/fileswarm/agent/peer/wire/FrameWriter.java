@@ -41,7 +41,13 @@ final class FrameWriter {
                 type(request.base().isPresent() ? FrameType.DELTA_REQUEST : FrameType.REQUEST);
                 request(request);
             }
-            case LaneRequest(Request request) -> {
+            case LaneRequest(Route lane, Request request)
+            when lane.isTcpLane() -> {
+                type(request.base().isPresent() ? FrameType.DELTA_TCP_LANE_REQUEST : FrameType.TCP_LANE_REQUEST);
+                out.putLong(lane.id());
+                request(request);
+            }
+            case LaneRequest(Route _, Request request) -> {
                 type(request.base().isPresent() ? FrameType.DELTA_LANE_REQUEST : FrameType.LANE_REQUEST);
                 request(request);
             }
@@ -49,6 +55,8 @@ final class FrameWriter {
                 type(FrameType.LANE_OFFER).out.putInt(offer.number()).putShort((short) offer.port());
                 out.put(offer.random());
             }
+            case LaneControl(LaneControl.Step step, Route lane) ->
+                type(FrameType.TCP_LANE).out.put((byte) step.code).putLong(lane.id());
             case LaneEnd end -> type(FrameType.LANE_END).out.putInt(end.number());
             case Blocks _ -> throw new IllegalArgumentException("the codec writes BLOCKS itself");
             case CompressedBlocks blocks -> {

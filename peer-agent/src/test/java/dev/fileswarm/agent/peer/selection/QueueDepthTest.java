@@ -37,7 +37,11 @@ class QueueDepthTest {
         QueueDepth depth = new QueueDepth();
         for (int i = 0; i < 100; i++) depth.arrived(10 << 20);
 
-        assertThat(depth.bytes(1e12, 0, 1)).isEqualTo(32 << 20);
+        assertThat(depth.bytes(1e12, 0, 1)).isEqualTo(256 << 20);
+        assertThat(depth.bytes(25e9 / 8, 0, NO_LATENCY))
+                .as("50 ms at 25 Gbit/s")
+                .isEqualTo(156_250_000);
+        assertThat(depth.bytes(5e9 / 8, 0, NO_LATENCY)).isEqualTo(32 << 20);
     }
 
     @Test

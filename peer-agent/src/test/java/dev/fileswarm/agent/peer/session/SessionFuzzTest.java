@@ -15,11 +15,14 @@ import dev.fileswarm.agent.peer.wire.Hashes;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.agent.peer.wire.Have;
 import dev.fileswarm.agent.peer.wire.HaveMore;
+import dev.fileswarm.agent.peer.wire.LaneControl;
+import dev.fileswarm.agent.peer.wire.LaneRequest;
 import dev.fileswarm.agent.peer.wire.Ping;
 import dev.fileswarm.agent.peer.wire.Pong;
 import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -49,7 +52,7 @@ class SessionFuzzTest {
             peer.says(frame(random));
             for (Action action : List.copyOf(peer.actions)) {
                 switch (action) {
-                    case Action.ServeBlocks(Request request, boolean _) ->
+                    case Action.ServeBlocks(Request request, Route _) ->
                         assertThat(served.add(request.request())).isTrue();
                     case Action.ServeHashes(HashesRequest request) ->
                         assertThat(served.add(request.request())).isTrue();
@@ -77,7 +80,8 @@ class SessionFuzzTest {
         switch (random.nextInt(5)) {
             case 0 -> peer.does(peer.session.follow(ScriptedPeer.content(random.nextInt(3))));
             case 1 ->
-                peer.session.requestBlocks(ScriptedPeer.content(random.nextInt(3)), run(random), random.nextBoolean());
+                peer.session.requestBlocks(
+                        ScriptedPeer.content(random.nextInt(3)), run(random), new Route(random.nextInt(4)));
             case 2 -> peer.does(peer.session.cancel(random.nextInt(20)));
             case 3 ->
                 peer.session.requestHashes(
@@ -118,6 +122,11 @@ class SessionFuzzTest {
             case 17, 18, 19 -> new Cancel(random.nextInt(5_000));
             case 20, 21, 22 -> new Ping(random.nextLong());
             case 23, 24 -> new Pong(0);
+            case 29 -> new LaneControl(LaneControl.Step.values()[random.nextInt(4)], Route.tcpLane(2L + number));
+            case 30, 31 ->
+                new LaneRequest(
+                        Route.tcpLane(2L + number),
+                        new Request(random.nextInt(5_000), ScriptedPeer.CONTENT, run(random)));
             case 25, 26, 27, 28 ->
                 new HashesRequest(
                         random.nextInt(5_000),

@@ -24,6 +24,7 @@ import dev.fileswarm.agent.peer.wire.Pong;
 import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -77,14 +78,14 @@ class SessionTest {
     void unfollowingWithdrawsWhatIsOpen() {
         session.follow(CONTENT);
         session.follow(content(2));
-        Request mine = session.requestBlocks(CONTENT, run(0, 0, 4), false).orElseThrow();
-        session.requestBlocks(content(2), run(0, 0, 4), false).orElseThrow();
+        Request mine = session.requestBlocks(CONTENT, run(0, 0, 4), Route.LINK).orElseThrow();
+        session.requestBlocks(content(2), run(0, 0, 4), Route.LINK).orElseThrow();
         assertThat(session.unfollow(CONTENT, Follow.Wish.DONE))
                 .containsExactly(
                         new Action.Send(new Cancel(mine.request())),
                         new Action.Send(new Follow(CONTENT, Follow.Wish.DONE)));
         assertThat(session.unfollow(CONTENT, Follow.Wish.DONE)).isEmpty();
-        assertThat(session.requestBlocks(CONTENT, run(0, 0, 4), false)).isEmpty();
+        assertThat(session.requestBlocks(CONTENT, run(0, 0, 4), Route.LINK)).isEmpty();
     }
 
     // asking
@@ -226,7 +227,7 @@ class SessionTest {
         ScriptedPeer other = ScriptedPeer.opened();
         other.session.follow(CONTENT);
         int blocks = other.session
-                .requestBlocks(CONTENT, run(0, 0, 1), false)
+                .requestBlocks(CONTENT, run(0, 0, 1), Route.LINK)
                 .orElseThrow()
                 .request();
         assertThat(other.says(new Hashes(blocks, 0, new byte[32])).farewell())
@@ -241,7 +242,7 @@ class SessionTest {
         Request outside = new Request(2, CONTENT, run(3, 0, 15));
         Request beyond = new Request(3, CONTENT, run(4, 0, 1));
         peer.says(inside).says(outside).says(beyond);
-        assertThat(peer.actions.getFirst()).isEqualTo(new Action.ServeBlocks(inside, false));
+        assertThat(peer.actions.getFirst()).isEqualTo(new Action.ServeBlocks(inside, Route.LINK));
         assertThat(peer.sent()).extracting(frame -> ((Refuse) frame).request()).containsExactly(2, 3);
         assertThat(peer.sent()).allMatch(frame -> ((Refuse) frame).reason() == RefuseReason.BAD_REQUEST);
     }
@@ -327,7 +328,7 @@ class SessionTest {
 
     private int requested(int chunk, int first, int count) {
         session.follow(CONTENT);
-        return session.requestBlocks(CONTENT, run(chunk, first, count), false)
+        return session.requestBlocks(CONTENT, run(chunk, first, count), Route.LINK)
                 .orElseThrow()
                 .request();
     }

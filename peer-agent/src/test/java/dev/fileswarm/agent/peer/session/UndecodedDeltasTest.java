@@ -11,6 +11,7 @@ import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.WireException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -31,7 +32,8 @@ class UndecodedDeltasTest {
     @Test
     void the_rest_of_the_answer_is_dropped_and_no_more() throws WireException {
         DeltaBase base = new DeltaBase(CONTENT, 0, List.of(new DeltaBase.Match(0, 1, 0)));
-        int request = requests.askBlocks(CONTENT, RUN, Optional.of(base), false).request();
+        int request =
+                requests.askBlocks(CONTENT, RUN, Optional.of(base), Route.LINK).request();
 
         assertThat(requests.discard(delta(request, 0))).contains(CONTENT);
         assertThat(requests.take(new Blocks(request, 1, ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES))))
@@ -42,7 +44,8 @@ class UndecodedDeltasTest {
 
     @Test
     void a_delta_that_no_request_allows_is_a_protocol_error() {
-        int plain = requests.askBlocks(CONTENT, RUN, Optional.empty(), false).request();
+        int plain =
+                requests.askBlocks(CONTENT, RUN, Optional.empty(), Route.LINK).request();
 
         assertThatThrownBy(() -> requests.discard(delta(plain, 0))).hasMessageContaining("expected one with a base");
         assertThatThrownBy(() -> requests.discard(delta(plain + 1, 0)))

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.peer.transport.FrameChannel;
 import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.transport.LaneFigures;
 import dev.fileswarm.agent.peer.transport.LaneListener;
@@ -20,6 +21,7 @@ import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.LaneOffer;
 import dev.fileswarm.agent.peer.wire.LaneRequest;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -144,23 +146,24 @@ class ConnectionLaneTest {
                 .isTrue();
     }
 
-    private final class ScriptedConnection implements ConnectionLane.Connection {
+    private final class ScriptedConnection implements LaneHost {
         @Override
         public void send(Frame frame) {
             sent.add(frame);
         }
 
         @Override
-        public RunningLane start(Lane started) {
+        public <C extends FrameChannel> RunningLane<C> start(C started, Route route) {
             Outbox outbox = new Outbox();
-            return new RunningLane(
+            return new RunningLane<>(
                     started,
                     outbox,
-                    new LinkWriter(started, lock, outbox, null, _ -> Scope.PUBLIC, null, job -> {}, Clock.system()));
+                    new LinkWriter(
+                            started, lock, outbox, null, null, _ -> Scope.PUBLIC, null, job -> {}, Clock.system()));
         }
 
         @Override
-        public void lost() {
+        public void lost(Route route) {
             isLost = true;
         }
 
@@ -235,6 +238,21 @@ class ConnectionLaneTest {
         @Override
         public OptionalLong leastRttNanos() {
             return OptionalLong.of(leastRttNanos);
+        }
+
+        @Override
+        public boolean isLane() {
+            return false;
+        }
+
+        @Override
+        public Link dialLane() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean isUploadLimited() {
+            return false;
         }
 
         @Override

@@ -31,8 +31,16 @@ class LinkWriterTest {
     private final Outbox outbox = new Outbox();
     private final UploadGate gate = new UploadGate(1, () -> 1, 1, Duration.ZERO, Duration.ZERO, Clock.system());
     private final Uploads uploads = new Uploads((_, _) -> null, _ -> false, gate, null);
-    private final LinkWriter writer =
-            new LinkWriter(new Recording(), lock, outbox, uploads, _ -> Scope.PUBLIC, null, job -> {}, Clock.system());
+    private final LinkWriter writer = new LinkWriter(
+            new Recording(),
+            lock,
+            outbox,
+            uploads,
+            new LinkSlot(gate, Clock.system()),
+            _ -> Scope.PUBLIC,
+            null,
+            job -> {},
+            Clock.system());
     private final Thread thread = Thread.ofVirtual().start(new FutureTask<Void>(() -> {
         writer.writeAll(() -> null);
         return null;
@@ -83,7 +91,7 @@ class LinkWriterTest {
                 }))
                 .isTrue();
 
-        Await.until(() -> gate.tryEnter() != null);
+        Await.until(gate::tryEnter);
     }
 
     private void tellFirst(Duration pause) {

@@ -8,8 +8,11 @@ import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Grant;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.peer.delta.LocalBase;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.peer.wire.Frame;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every frame that names a private content, with each kind of grant, on TCP and UDP. PrivateArtifactsTest has the other ways. */
+/** Every frame that names a private content, with each kind of grant, on every route. PrivateArtifactsTest has the other ways. */
 @Timeout(120)
 class PrivateFramesTest {
     private static final Scope SCOPE = new Scope("a".repeat(32));
@@ -71,7 +74,7 @@ class PrivateFramesTest {
     @BeforeEach
     void start() throws Exception {
         holder = peer("holder", holderGrants);
-        asker = peer("asker", askerGrants);
+        asker = peer("asker", askerGrants, new HandSetClock()); // so that idle lanes stay open
         for (Scope scope : List.of(SCOPE, OTHER))
             holderGrants.put(scope, cluster.grant(scope, holder.identity.key(), EPOCH, tomorrow));
         holder.scope = SCOPE;
@@ -98,6 +101,11 @@ class PrivateFramesTest {
             assertThat(link.carried(secret.content()).udpBytes() > 0)
                     .isEqualTo(isReader && transport == TransportChoice.UDP);
         }
+        asker.openLanes(holder, 1);
+        assertThat(askForEverything(secret.content(), follow(secret.content(), SCOPE, TransportChoice.TCP)))
+                .as("a TCP lane")
+                .isEqualTo(isReader ? SERVED : UNKNOWN);
+        assertThat(link.carried(secret.content()).tcpLanes()).isEqualTo(isReader ? 1 : 0);
     }
 
     @Test
@@ -152,8 +160,10 @@ class PrivateFramesTest {
                 .isEqualTo(UNKNOWN);
     }
 
-    @Test
-    void aNewEpochAppliesToAnOpenLinkUntilTheReaderHasItToo() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aNewEpochAppliesToAnOpenLinkUntilTheReaderHasItToo(int lanes) throws Exception {
+        asker.openLanes(holder, lanes);
         become(Asker.READER);
         RecordingFollower follower = follow(secret.content(), SCOPE, TransportChoice.TCP);
         assertThat(askForEverything(secret.content(), follower)).isEqualTo(SERVED);
@@ -252,11 +262,17 @@ class PrivateFramesTest {
     }
 
     private TestPeer peer(String name, Map<Scope, Grant> grants) throws IOException {
+        return peer(name, grants, Clock.system());
+    }
+
+    private TestPeer peer(String name, Map<Scope, Grant> grants, Clock clock) throws IOException {
         PeerIdentity identity = PeerIdentity.generate();
         return new TestPeer(
                 cluster.membership(name, identity, scope -> Optional.ofNullable(grants.get(scope))),
                 folder,
                 identity,
-                PoolSettings.standard("test"));
+                PoolSettings.standard("test"),
+                TcpSettings.standard(),
+                clock);
     }
 }

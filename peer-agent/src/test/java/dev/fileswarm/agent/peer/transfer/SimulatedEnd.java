@@ -23,6 +23,7 @@ import dev.fileswarm.agent.peer.wire.Hello;
 import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.Suggest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -298,7 +299,7 @@ public final class SimulatedEnd implements Leading.Led {
 
     @Override
     public int request(ContentId content, BlockRun run) {
-        return sent(session.requestBlocks(content, run, false))
+        return sent(session.requestBlocks(content, run, Route.LINK))
                 .map(Request::request)
                 .orElse(0);
     }
@@ -343,7 +344,7 @@ public final class SimulatedEnd implements Leading.Led {
         for (Action action : actions) {
             switch (action) {
                 case Action.Send(Frame frame) -> send(frame);
-                case Action.ServeBlocks(Request request, boolean _) -> {
+                case Action.ServeBlocks(Request request, Route _) -> {
                     serve(new ServeJob.OfBlocks(request));
                     host.asked(this, request);
                 }
@@ -381,6 +382,7 @@ public final class SimulatedEnd implements Leading.Led {
                         Action.TellMirror _,
                         Action.TakeLaneOffer _,
                         Action.EndLane _,
+                        Action.ControlLane _,
                         Action.TakeCompression _,
                         Action.TakeGrant _ -> {}
             }

@@ -58,6 +58,18 @@ final class TestPeer implements AutoCloseable {
 
     TestPeer(Membership membership, Path folder, PeerIdentity identity, PoolSettings settings, TcpSettings tcpSettings)
             throws IOException {
+        this(membership, folder, identity, settings, tcpSettings, Clock.system());
+    }
+
+    /** @param clock the pool's; the transports keep the system's */
+    TestPeer(
+            Membership membership,
+            Path folder,
+            PeerIdentity identity,
+            PoolSettings settings,
+            TcpSettings tcpSettings,
+            Clock clock)
+            throws IOException {
         this(
                 membership,
                 folder,
@@ -65,7 +77,8 @@ final class TestPeer implements AutoCloseable {
                 settings,
                 tcpSettings,
                 DatagramSettings.standard(),
-                UnaryOperator.identity());
+                UnaryOperator.identity(),
+                clock);
     }
 
     /** @param network what lies between this peer's lanes and the others' */
@@ -88,7 +101,8 @@ final class TestPeer implements AutoCloseable {
                 PoolSettings.standard("test"),
                 TcpSettings.standard(),
                 lanes,
-                network);
+                network,
+                Clock.system());
     }
 
     private TestPeer(
@@ -98,7 +112,8 @@ final class TestPeer implements AutoCloseable {
             PoolSettings settings,
             TcpSettings tcpSettings,
             DatagramSettings laneSettings,
-            UnaryOperator<Lanes> network)
+            UnaryOperator<Lanes> network,
+            Clock clock)
             throws IOException {
         this.name = membership.name().value();
         this.identity = identity;
@@ -115,7 +130,7 @@ final class TestPeer implements AutoCloseable {
                 network.apply(lanes),
                 events,
                 settings,
-                Clock.system(),
+                clock,
                 timers);
         this.listener = transport.listen(InetAddress.getLoopbackAddress(), 0, 0, pool::accept);
     }
@@ -126,6 +141,19 @@ final class TestPeer implements AutoCloseable {
 
     RemotePeer connect(TestPeer other) throws Exception {
         return pool.connect(new PeerName(other.name), other.identity.key(), List.of(other.address()));
+    }
+
+    /** The link to a peer, once it is open at this end. */
+    PeerConnection linkTo(String other) {
+        Await.until(() -> pool.find(new PeerName(other)).isPresent());
+        return (PeerConnection) pool.find(new PeerName(other)).orElseThrow();
+    }
+
+    /** Opens TCP lanes for answers from a linked peer, without waiting for the tuner. */
+    void openLanes(TestPeer holder, int count) {
+        PeerConnection link = linkTo(holder.name);
+        link.resizeLanes(count);
+        Await.until(() -> link.tcpLanes(TcpLanes.Direction.INBOUND).size() == count);
     }
 
     void share(ContentSource source) {

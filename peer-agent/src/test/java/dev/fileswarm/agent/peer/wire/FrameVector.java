@@ -162,6 +162,19 @@ record FrameVector(String name, Frame frame, byte[] bytes) {
                     "LANE_OFFER",
                     new LaneOffer(2, 55_000, filled(0xCD, 16)),
                     "000000171000000002d6d8cdcdcdcdcdcdcdcdcdcdcdcdcdcdcdcd"),
+            vector(
+                    "TCP_LANE",
+                    new LaneControl(LaneControl.Step.JOIN, Route.tcpLane(0x0102030405060708L)),
+                    "0000000a8a020102030405060708"),
+            vector(
+                    "TCP_LANE_REQUEST",
+                    new LaneRequest(Route.tcpLane(2), new Request(9, STANDARD, new BlockRun(new ChunkIndex(2), 0, 16))),
+                    "0000004a8b000000000000000200000009000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e"
+                            + "1f00000000000f4240000000000000000000000000020000000000000010"),
+            vector(
+                    "DELTA_TCP_LANE_REQUEST",
+                    new LaneRequest(Route.tcpLane(2), WITH_BASE),
+                    "0000008e8c0000000000000002" + WITH_BASE_HEX),
             vector("LANE_END", new LaneEnd(7), "000000051100000007"),
             vector(
                     "LANE_REQUEST",

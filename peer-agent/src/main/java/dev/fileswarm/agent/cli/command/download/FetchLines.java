@@ -114,9 +114,11 @@ public final class FetchLines {
 
     private static String carriers(Transports transports) {
         if (transports == null) return "";
-        if (transports.udpBytes() == 0) return transports.tcpBytes() == 0 ? "" : ", over TCP";
+        if (transports.udpBytes() == 0) return transports.tcpBytes() == 0 ? "" : ", over TCP" + transports.withLanes();
         String udp = ", over UDP " + Sizes.of(transports.udpBytes()) + " " + transports.udpQuality();
-        return transports.tcpBytes() == 0 ? udp : udp + " and TCP " + Sizes.of(transports.tcpBytes());
+        return transports.tcpBytes() == 0
+                ? udp
+                : udp + " and TCP " + Sizes.of(transports.tcpBytes()) + transports.withLanes();
     }
 
     private static String giver(PeerShare peer) {

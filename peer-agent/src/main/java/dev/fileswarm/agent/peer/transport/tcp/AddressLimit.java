@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /**
  * A bound on the open connections that came from one address, so that one machine cannot take all the places. An IPv6 site (64
- * bits) counts as one address. Used by the accepting thread alone.
+ * bits) counts as one address. Thread-safe.
  */
 final class AddressLimit {
     private static final int SITE_BYTES = 8;
@@ -34,13 +34,19 @@ final class AddressLimit {
      * @param givesWay ends an older one of the same address if it can; asked from the oldest on when there are too many
      * @return false if there is no room for it
      */
-    boolean admit(InetAddress address, Channel connection, Predicate<Channel> givesWay) {
+    synchronized boolean admit(InetAddress address, Channel connection, Predicate<Channel> givesWay) {
         if (open.size() >= MAX_ADDRESSES) forgetClosed();
         List<Channel> ofAddress = open.computeIfAbsent(site(address), key -> new ArrayList<>());
         ofAddress.removeIf(one -> !one.isOpen());
         if (ofAddress.size() >= max && !makeRoom(ofAddress, givesWay)) return false;
         ofAddress.add(connection);
         return true;
+    }
+
+    /** Stops counting a connection that stays open. */
+    synchronized void exempt(InetAddress address, Channel connection) {
+        List<Channel> ofAddress = open.get(site(address));
+        if (ofAddress != null) ofAddress.remove(connection);
     }
 
     private static boolean makeRoom(List<Channel> ofAddress, Predicate<Channel> givesWay) {
@@ -51,7 +57,7 @@ final class AddressLimit {
     }
 
     /** How many are remembered. */
-    int addresses() {
+    synchronized int addresses() {
         return open.size();
     }
 

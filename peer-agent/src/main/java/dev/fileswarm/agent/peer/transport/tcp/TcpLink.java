@@ -19,6 +19,7 @@ final class TcpLink implements Link {
     private static final int SMALL_BYTES = 2 * TlsChannel.RECORD_BYTES;
     private static final int LARGE_BYTES = FrameCodec.MAX_FRAME_BYTES + TlsChannel.RECORD_BYTES;
 
+    private final TcpTransport transport;
     private final TlsChannel tls;
     private final PeerKey remoteKey;
     private final PeerAddress remoteAddress;
@@ -31,11 +32,13 @@ final class TcpLink implements Link {
     private ByteBuffer staged = ByteBuffer.allocate(SMALL_BYTES); // the sender's; small frames and heads, from 0
 
     TcpLink(
+            TcpTransport transport,
             TlsChannel tls,
             PeerKey remoteKey,
             PeerAddress remoteAddress,
             OptionalLong connectNanos,
             OwnAddress ownAddress) {
+        this.transport = transport;
         this.tls = tls;
         this.remoteKey = remoteKey;
         this.remoteAddress = remoteAddress;
@@ -56,6 +59,21 @@ final class TcpLink implements Link {
     @Override
     public boolean isDialled() {
         return connectNanos.isPresent();
+    }
+
+    @Override
+    public boolean isLane() {
+        return TlsContext.LANE_ALPN.equals(tls.engine().getApplicationProtocol());
+    }
+
+    @Override
+    public Link dialLane() throws IOException {
+        return transport.dialLane(remoteAddress);
+    }
+
+    @Override
+    public boolean isUploadLimited() {
+        return transport.isUploadLimited();
     }
 
     @Override

@@ -88,6 +88,8 @@ final class TcpListener implements Listener {
     private void shakeHands(SocketChannel channel) {
         try {
             Link link = handshake.shakeHands(channel);
+            // The handler bounds lanes. Counted here, they would lock out other machines behind the same NAT.
+            if (link.isLane()) limit.exempt(channel.socket().getInetAddress(), channel);
             if (pending.end(channel)) handler.accepted(link);
         } catch (IOException e) {
             log.debug("A connection to port {} came to nothing: {}", port, e.getMessage());

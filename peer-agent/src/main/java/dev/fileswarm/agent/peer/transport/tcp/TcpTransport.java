@@ -22,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /** Dials and listens with one identity. Thread-safe. */
@@ -79,11 +80,23 @@ public final class TcpTransport implements Dialer {
 
     @Override
     public Link dial(PeerAddress address) throws IOException {
+        return dial(address, context.engine(true));
+    }
+
+    Link dialLane(PeerAddress address) throws IOException {
+        return dial(address, context.laneClient());
+    }
+
+    boolean isUploadLimited() {
+        return traffic.up().isLimited();
+    }
+
+    private Link dial(PeerAddress address, SSLEngine engine) throws IOException {
         InetSocketAddress target = new InetSocketAddress(address.host(), address.tcpPort());
         if (target.isUnresolved()) throw new IOException(address + ": no such host");
         SocketChannel channel = SocketChannel.open();
         try {
-            TlsChannel tls = new TlsChannel(channel, context.engine(true), traffic);
+            TlsChannel tls = new TlsChannel(channel, engine, traffic);
             FutureTask<Void> hello = prepared(tls);
             long startNanos = System.nanoTime();
             channel.socket()
@@ -145,7 +158,7 @@ public final class TcpTransport implements Dialer {
             PeerKey key = PeerKey.of(
                     tls.engine().getSession().getPeerCertificates()[0].getPublicKey());
             InetAddress from = ((InetSocketAddress) channel.getLocalAddress()).getAddress();
-            return new TcpLink(tls, key, addressOf(channel), connectNanos, new OwnAddress(from, isOurs));
+            return new TcpLink(this, tls, key, addressOf(channel), connectNanos, new OwnAddress(from, isOurs));
         } catch (IOException | RuntimeException e) {
             tls.close();
             throw deadline.explain(e);
@@ -156,7 +169,7 @@ public final class TcpTransport implements Dialer {
 
     private static void requireAlpn(TlsChannel tls) throws SSLException {
         String protocol = tls.engine().getApplicationProtocol();
-        if (!TlsContext.ALPN.equals(protocol)) {
+        if (!TlsContext.ALPN.equals(protocol) && !TlsContext.LANE_ALPN.equals(protocol)) {
             throw new SSLException("the server does not support " + TlsContext.ALPN + " (ALPN: \"" + protocol + "\")");
         }
     }

@@ -11,6 +11,7 @@ import javax.net.ssl.TrustManager;
 /** Makes the TLS engines of one identity: TLS 1.3, mutual authentication, nothing to choose. */
 final class TlsContext {
     static final String ALPN = "fileswarm/1";
+    static final String LANE_ALPN = "fileswarm-lane/1";
 
     /** AES-128-GCM first: fastest where measured (docs/internals/agent.md), and no weaker in this use. */
     private static final String[] CIPHER_SUITES = {
@@ -35,13 +36,21 @@ final class TlsContext {
     }
 
     SSLEngine engine(boolean isClient) {
+        return isClient ? engine(true, ALPN) : engine(false, ALPN, LANE_ALPN);
+    }
+
+    SSLEngine laneClient() {
+        return engine(true, LANE_ALPN);
+    }
+
+    private SSLEngine engine(boolean isClient, String... protocols) {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(isClient);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setProtocols(new String[] {"TLSv1.3"});
         parameters.setCipherSuites(CIPHER_SUITES);
         parameters.setNamedGroups(KEY_EXCHANGES);
-        parameters.setApplicationProtocols(new String[] {ALPN});
+        parameters.setApplicationProtocols(protocols);
         if (!isClient) parameters.setNeedClientAuth(true);
         engine.setSSLParameters(parameters);
         return engine;

@@ -18,7 +18,7 @@
 /**
  * @typedef {{upLimit: number, downLimit: number, upBytesPerSecond: number, downBytesPerSecond: number, upBytes: number,
  *   downBytes: number}} Traffic
- * @typedef {{tcpBytes: number, udpBytes: number}} Transports
+ * @typedef {{tcpBytes: number, udpBytes: number, tcpLanes?: number}} Transports
  * @typedef {{peer: string, bytes: number, bytesPerSecond: number, transports?: ?Transports}} Source
  * @typedef {{peer: string, name: string, content: string, bytes: number, bytesPerSecond: number,
  *   transports: ?Transports}} Upload

@@ -50,7 +50,9 @@ export function linkTo(download) {
 
 /** @param {?Transports} [transports] */
 export function transportName(transports) {
-  return [transports?.tcpBytes && 'TCP', transports?.udpBytes && 'UDP'].filter(Boolean).join(' + ');
+  const lanes = transports?.tcpLanes;
+  const tcp = lanes ? `TCP with ${lanes} ${lanes === 1 ? 'lane' : 'lanes'}` : 'TCP';
+  return [transports?.tcpBytes && tcp, transports?.udpBytes && 'UDP'].filter(Boolean).join(' + ');
 }
 
 /** @param {{download: Download, withPercent?: boolean}} props */

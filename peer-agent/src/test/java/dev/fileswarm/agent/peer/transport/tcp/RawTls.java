@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import javax.net.ssl.SSLEngine;
 
 /** The other side of a link for tests that want to say what no link would: bytes over good TLS. */
 public final class RawTls implements AutoCloseable {
@@ -24,8 +25,16 @@ public final class RawTls implements AutoCloseable {
     }
 
     public static RawTls connect(PeerIdentity identity, int port) throws IOException {
+        return connect(new TlsContext(identity).engine(true), port);
+    }
+
+    public static RawTls connectLane(PeerIdentity identity, int port) throws IOException {
+        return connect(new TlsContext(identity).laneClient(), port);
+    }
+
+    private static RawTls connect(SSLEngine engine, int port) throws IOException {
         SocketChannel channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        TlsChannel tls = new TlsChannel(channel, new TlsContext(identity).engine(true), new Traffic(Clock.system()));
+        TlsChannel tls = new TlsChannel(channel, engine, new Traffic(Clock.system()));
         tls.handshake();
         return new RawTls(tls);
     }
