@@ -5991,6 +5991,7 @@ paths:
         | `dial-back` | a Peer that needs you and may be unable to connect; connect to it (topic `introductions`) |
         | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
         | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
+        | `archives` | `{owner, name}`: an archive of an artifact in `watch` has reported a change |
         | `readers` | `{artifact}`: the readers of a private artifact that you read have changed; renew its grant |
         | `resync` | `{reason}`: events were missed; reload the resources |
         | `cursor` | `{}`: only advances the event id |
@@ -15137,6 +15138,8 @@ components:
         state:
           type: string
           pattern: ^(waiting|downloading|staged|live|failed)$
+        step:
+          $ref: "#/components/schemas/Step"
         tag:
           type: string
           not:
@@ -15451,6 +15454,36 @@ components:
           - "null"
           description: Overrides the site of the machine's invitation.
           pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
+    Step:
+      type: object
+      description: "Local work, such as checking or copying files. Reporting it needs\
+        \ the feature `steps`."
+      properties:
+        bytesDone:
+          type: integer
+          format: int64
+          maximum: 9007199254740991
+          minimum: 0
+        bytesPerSecond:
+          type: integer
+          format: int64
+          maximum: 9007199254740991
+          minimum: 0
+        bytesTotal:
+          type: integer
+          format: int64
+          description: 0 if the step cannot be measured.
+          maximum: 9007199254740991
+          minimum: 0
+        name:
+          type: string
+          example: copying
+          pattern: "^[a-z ]{1,32}$"
+      required:
+      - bytesDone
+      - bytesPerSecond
+      - bytesTotal
+      - name
     StoreStatus:
       type: object
       properties:
@@ -15521,6 +15554,8 @@ components:
           - staged
           - live
           - failed
+        step:
+          $ref: "#/components/schemas/Step"
         switching:
           type: boolean
           description: "Whether its turn has come, as a canary or in a batch, and\

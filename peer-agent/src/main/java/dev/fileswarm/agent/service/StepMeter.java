@@ -30,6 +30,14 @@ public final class StepMeter {
         this.nanos = nanos;
     }
 
+    /** Returns the local step that a download is in after this event; null for none. */
+    public synchronized @Nullable StepProgress follow(AgentEvent event) {
+        if (event instanceof AgentEvent.Hashing work) return update(work.stepName(), work.bytes(), work.totalBytes());
+        if (event instanceof AgentEvent.Progress progress)
+            last = progress.state().equals("finishing") ? new StepProgress(StepProgress.SYNCING, 0, 0, 0) : null;
+        return last;
+    }
+
     /** Another name, or fewer bytes than before, starts a new step. Its rate is unknown for the first second. */
     public synchronized StepProgress update(String name, long bytesDone, long bytesTotal) {
         Sample now = new Sample(bytesDone, nanos.getAsLong());

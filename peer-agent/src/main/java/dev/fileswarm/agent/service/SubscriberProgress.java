@@ -1,10 +1,12 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.EarlierWording;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytesReceived the part of the version that came over the network
  * @param reason why the subscriber waits or has failed; may have several lines
  * @param commands those that the reason names
+ * @param step the local work that is under way; null for none
  */
 @NullMarked
 public record SubscriberProgress(
@@ -23,7 +26,11 @@ public record SubscriberProgress(
         long bytesPerSecond,
         long bytesReceived,
         @Nullable String reason,
-        List<Advice.Command> commands) {
+        List<Advice.Command> commands,
+        @Nullable StepProgress step) {
+    /** Waits for one of the agent's download slots. */
+    public static final SubscriberProgress QUEUED = waiting("other subscriptions are downloading");
+
     public SubscriberProgress {
         if (commands == null) commands = EarlierWording.commandsIn(reason);
     }
@@ -35,7 +42,7 @@ public record SubscriberProgress(
             long bytesPerSecond,
             long bytesReceived,
             @Nullable String reason) {
-        this(state, bytesDone, bytesTotal, bytesPerSecond, bytesReceived, reason, List.of());
+        this(state, bytesDone, bytesTotal, bytesPerSecond, bytesReceived, reason, List.of(), null);
     }
 
     /** The states that a subscriber reports. */
@@ -63,11 +70,22 @@ public record SubscriberProgress(
     }
 
     public static SubscriberProgress waitingBecause(Advice reason) {
-        return new SubscriberProgress(State.WAITING, 0, 0, 0, 0, reason.text(), reason.commands());
+        return new SubscriberProgress(State.WAITING, 0, 0, 0, 0, reason.text(), reason.commands(), null);
     }
 
     public static SubscriberProgress failed(Advice reason) {
-        return new SubscriberProgress(State.FAILED, 0, 0, 0, 0, reason.text(), reason.commands());
+        return new SubscriberProgress(State.FAILED, 0, 0, 0, 0, reason.text(), reason.commands(), null);
+    }
+
+    public SubscriberProgress withStep(@Nullable StepProgress next) {
+        return new SubscriberProgress(
+                state, bytesDone, bytesTotal, bytesPerSecond, bytesReceived, reason, commands, next);
+    }
+
+    /** The local step, or else the download; empty if neither is under way. */
+    public Optional<StepProgress> activity() {
+        if (step != null || state != State.DOWNLOADING) return Optional.ofNullable(step);
+        return Optional.of(new StepProgress(state.toString(), bytesDone, bytesTotal, bytesPerSecond));
     }
 
     /** The reason with its commands; empty if there is none. */

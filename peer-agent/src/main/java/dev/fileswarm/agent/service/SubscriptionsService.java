@@ -22,4 +22,11 @@ public interface SubscriptionsService {
 
     /** Returns an entry for each artifact, and at least one for each subscription. */
     List<SubscriptionStatus> list() throws AgentException, IOException;
+
+    /**
+     * Waits until the state of a subscription may have changed, or for the timeout.
+     *
+     * @param seen what the previous call returned; 0 at first
+     */
+    long awaitChange(long seen, long timeoutMillis) throws AgentException, IOException, InterruptedException;
 }

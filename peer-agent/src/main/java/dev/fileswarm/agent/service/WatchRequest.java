@@ -28,4 +28,4 @@ public record WatchRequest(
         boolean endsIfSuperseded,
         @Nullable String self,
         boolean needsSource,
-        long timeoutMillis) {}
+        WaitLimit limit) {}

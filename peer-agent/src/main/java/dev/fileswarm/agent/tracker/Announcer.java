@@ -24,6 +24,9 @@ public final class Announcer {
     /** Those who fetch together tell each other of their chunks; the tracker needs to know about how far each is. */
     static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** The longest that {@link #defer} holds changes back. */
+    static final long DEFER_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     /** The tracker may gather writes for a second; what is not stored after this time is lost. */
     static final long STORED_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -43,6 +46,14 @@ public final class Announcer {
     private int maxEntries = TrackerClient.MAX_ENTRIES;
     private boolean hasSent;
     private long lastSentNanos;
+    private boolean isDeferring;
+    private long deferredUntilNanos;
+
+    /** Ends when it is closed. */
+    public interface Deferral extends AutoCloseable {
+        @Override
+        void close();
+    }
 
     /** What is held of one content and when that was last told. Empty chunks mean that nothing is held any more. */
     private static final class Holding {
@@ -70,6 +81,23 @@ public final class Announcer {
     /** This peer holds these chunks of the content, all in all. The set is copied. */
     public void hold(ContentId content, ChunkSet chunks) {
         change(Announcement.of(content, chunks));
+    }
+
+    /**
+     * Holds changes back briefly, so that the index, the body and the progress of a small update share one batch. Changes that are
+     * waiting already are not delayed, so a series of updates cannot starve them.
+     */
+    public synchronized Deferral defer(long nowNanos) {
+        if (changed.isEmpty()) {
+            isDeferring = true;
+            deferredUntilNanos = nowNanos + DEFER_NANOS;
+        }
+        return () -> {
+            synchronized (this) {
+                isDeferring = false;
+            }
+            wake.run();
+        };
     }
 
     /** This peer holds nothing of the content any more. */
@@ -111,6 +139,7 @@ public final class Announcer {
     /** When the next batch may be taken; {@link Long#MAX_VALUE} while there is nothing to send. */
     synchronized long dueNanos(long nowNanos) {
         if (!isActive || (changed.isEmpty() && !isFullDue)) return Long.MAX_VALUE;
+        if (isDeferring && !isFullDue && deferredUntilNanos - nowNanos > 0) return deferredUntilNanos;
         return hasSent ? lastSentNanos + (isProgressOnly ? PROGRESS_NANOS : GATHER_NANOS) : nowNanos;
     }
 

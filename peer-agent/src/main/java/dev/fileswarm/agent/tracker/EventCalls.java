@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tracker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import okhttp3.Call;
 import okhttp3.Request;
@@ -33,12 +34,13 @@ final class EventCalls {
      *
      * @param cursor resumes after this event; null for none
      * @param mayNarrow lets a crowded tracker leave out the presence of machines that offer nothing
+     * @param watched the artifacts whose rollouts to report
      */
-    void read(String cursor, boolean mayNarrow, FeedReader reader) throws TrackerException {
+    void read(String cursor, boolean mayNarrow, Set<String> watched, FeedReader reader) throws TrackerException {
         TrackerAddress address = http.addresses().get(at);
         boolean isGood = false;
         try {
-            read(address, cursor, mayNarrow, reader);
+            read(address, cursor, mayNarrow, watched, reader);
             isGood = reader.isReady() && reader.failure() == null && reader.goodbye() == null;
         } finally {
             if (!isGood) at = (at + 1) % addressCount();
@@ -50,10 +52,12 @@ final class EventCalls {
         if (call != null) call.cancel();
     }
 
-    private void read(TrackerAddress address, String cursor, boolean mayNarrow, FeedReader reader)
+    private void read(TrackerAddress address, String cursor, boolean mayNarrow, Set<String> watched, FeedReader reader)
             throws TrackerException {
+        Query query = new Query("/events");
+        watched.forEach(artifact -> query.with("watch", artifact));
         Request.Builder request =
-                new Request.Builder().url(address.url() + new Query("/events")).header("Accept", "text/event-stream");
+                new Request.Builder().url(address.url() + query).header("Accept", "text/event-stream");
         String token = tracker.token();
         if (token != null) request.header("Authorization", "Bearer " + token);
         if (cursor != null) request.header("Last-Event-ID", cursor);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.time.Threads;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -22,6 +23,8 @@ public final class EventFeed implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Thread thread;
+    private final RolloutWatches watches = new RolloutWatches(System::nanoTime, this::checkWatched);
+    private Set<String> watched = Set.of(); // guarded by lock; written by the thread only
 
     private boolean isWoken; // guarded by lock
     private boolean needsAllPresence; // guarded by lock
@@ -66,12 +69,26 @@ public final class EventFeed implements AutoCloseable {
         }
     }
 
+    public RolloutWatches watches() {
+        return watches;
+    }
+
+    private void checkWatched() {
+        lock.lock();
+        try {
+            reopenIfUnsuitable();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Forgets the last stream, and returns whether the next one may be narrowed. */
     private boolean beginStream() {
         lock.lock();
         try {
             open = null;
             askedForAllPresence = needsAllPresence;
+            watched = watches.artifacts();
             return !askedForAllPresence;
         } finally {
             lock.unlock();
@@ -90,7 +107,9 @@ public final class EventFeed implements AutoCloseable {
     }
 
     private void reopenIfUnsuitable() {
-        boolean isUnsuitable = open != null && (needsAllPresence ? open.isNarrowed() : askedForAllPresence);
+        if (open == null) return;
+        boolean isUnsuitable =
+                !watched.equals(watches.artifacts()) || (needsAllPresence ? open.isNarrowed() : askedForAllPresence);
         if (!isUnsuitable) return;
         open = null;
         wake();
@@ -118,11 +137,16 @@ public final class EventFeed implements AutoCloseable {
     private long once() {
         FeedReader reader = new FeedReader(this::tell, cursor);
         try {
-            tracker.events().read(cursor, beginStream(), reader);
+            boolean mayNarrow = beginStream();
+            tracker.events().read(cursor, mayNarrow, watched, reader);
             return ended(reader);
         } catch (TrackerProblemException e) {
             log.info("The tracker refused the event stream: {}", e.getMessage());
             if (e.isPassing() || e.isTokenEnded()) tell(new FeedEvent.Ended(e.getMessage()));
+            if (!e.isPassing() && !e.isTokenEnded() && !watched.isEmpty()) {
+                watches.clear(); // a tracker before 0.2.0 refuses the parameter, and the other events matter more
+                return 0;
+            }
             if (e.status() == 400) reader.forgetCursor();
             return e.isPassing() ? Math.max(e.retryAfterMillis(), pauses.failedMillis()) : FeedPauses.HOPELESS_MILLIS;
         } catch (TrackerException e) {
@@ -134,6 +158,7 @@ public final class EventFeed implements AutoCloseable {
             return FeedPauses.LONGEST_MILLIS;
         } finally {
             cursor = reader.cursor();
+            watches.streamEnded();
         }
     }
 
@@ -151,6 +176,10 @@ public final class EventFeed implements AutoCloseable {
     private void tell(FeedEvent event) {
         if (isClosed) return;
         if (event instanceof FeedEvent.Opened stream) opened(stream);
+        if (event instanceof FeedEvent.RolloutChanged rollout) {
+            watches.changed(rollout.owner(), rollout.name());
+            checkWatched();
+        }
         try {
             listener.on(event);
         } catch (RuntimeException e) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerName;
 import java.time.Instant;
@@ -45,6 +46,14 @@ public sealed interface FeedEvent {
 
     /** The assignment for one of this peer's subscriptions has changed. */
     record Assigned() implements FeedEvent {}
+
+    /** A rollout or an archive of a watched artifact has changed. */
+    record RolloutChanged(PeerName owner, ArtifactName name) implements FeedEvent {
+        public RolloutChanged {
+            Required.field("owner", owner);
+            Required.field("name", name);
+        }
+    }
 
     /** The readers of an artifact that this machine reads have changed. */
     record ReadersChanged() implements FeedEvent {}

@@ -16,6 +16,7 @@ final class FeedReader extends EventSourceListener {
     private static final JavaType OFFLINE = Json.type(FeedEvent.PeerOffline.class);
     private static final JavaType OFFERS = Json.type(FeedEvent.OffersChanged.class);
     private static final JavaType INTRODUCED = Json.type(FeedEvent.Introduced.class);
+    private static final JavaType ROLLOUT = Json.type(FeedEvent.RolloutChanged.class);
     private static final JavaType READY = Json.type(Ready.class);
     private static final JavaType REASON = Json.type(Reason.class);
 
@@ -93,6 +94,7 @@ final class FeedReader extends EventSourceListener {
                     case "offers" -> FeedReader.<FeedEvent.OffersChanged>parse(data, OFFERS);
                     case "message" -> new FeedEvent.MessageWaiting();
                     case "assignment" -> new FeedEvent.Assigned();
+                    case "rollout", "archives" -> FeedReader.<FeedEvent.RolloutChanged>parse(data, ROLLOUT);
                     case "readers" -> new FeedEvent.ReadersChanged();
                     case "introduction" -> FeedReader.<FeedEvent.Introduced>parse(data, INTRODUCED);
                     case "dial-back" -> new FeedEvent.DialBack(parse(data, PEER));

@@ -1,7 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.StepProgress;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonSerialize;
@@ -17,6 +20,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * @param bytesReceived the part of the version that came over the network
  * @param reason why the subscriber waits or has failed; untrusted text that may have several lines
  * @param bytesImported what came from other sites; null if the subscriber's agent has not said
+ * @param step the local work that is under way; null for none
  */
 @NullMarked
 public record Subscriber(
@@ -34,9 +38,18 @@ public record Subscriber(
         @Nullable String reason,
         @Nullable Instant updatedAt,
         @Nullable String site,
-        @Nullable Long bytesImported) {
+        @Nullable Long bytesImported,
+        @Nullable StepProgress step) {
     public Subscriber {
         Required.field("peer", peer);
         Required.field("state", state);
+    }
+
+    /** The local step, or else the download; empty if neither is under way. */
+    public Optional<StepProgress> activity() {
+        if (step != null || !state.equals("downloading")) return Optional.ofNullable(step);
+        if (bytesDone == null || bytesTotal == null) return Optional.empty();
+        return Optional.of(
+                new StepProgress(state, bytesDone, bytesTotal, Objects.requireNonNullElse(bytesPerSecond, 0L)));
     }
 }

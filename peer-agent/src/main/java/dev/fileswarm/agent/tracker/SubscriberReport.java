@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tracker;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.StepProgress;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param counter with {@code attempt}, that of the {@link Assignment} which the state refers to
  * @param highestVersion the highest version number that the subscriber has verified; only for a move that it refuses
  * @param bytesImported what came from other sites
+ * @param step the local work that is under way
  */
 @NullMarked
 public record SubscriberReport(
@@ -28,7 +30,8 @@ public record SubscriberReport(
         long bytesReceived,
         @Nullable String reason,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long highestVersion,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long bytesImported) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long bytesImported,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepProgress step) {
     /** The tracker's limit, in characters. */
     public static final int MAX_REASON_LENGTH = 2_000;
 
@@ -62,11 +65,13 @@ public record SubscriberReport(
                 bytesReceived,
                 reason,
                 null,
+                null,
                 null);
     }
 
     /** Sets the fields that only some trackers take. */
-    public SubscriberReport withOptional(@Nullable Long highestVersion, @Nullable Long bytesImported) {
+    public SubscriberReport withOptional(
+            @Nullable Long highestVersion, @Nullable Long bytesImported, @Nullable StepProgress step) {
         return new SubscriberReport(
                 owner,
                 name,
@@ -81,6 +86,7 @@ public record SubscriberReport(
                 bytesReceived,
                 reason,
                 highestVersion,
-                bytesImported);
+                bytesImported,
+                step);
     }
 }

@@ -54,16 +54,22 @@ public final class SubscriptionClient {
     public void report(List<SubscriberReport> reports) throws TrackerException {
         boolean takesHighest = reports.stream().anyMatch(report -> report.highestVersion() != null)
                 && tracker.supports(TrackerFeature.HIGHEST_VERSION);
+        boolean takesSteps =
+                reports.stream().anyMatch(report -> report.step() != null) && tracker.supports(TrackerFeature.STEPS);
         boolean hasSite = tracker.site().isPresent();
         try {
             send(reports.stream()
                     .map(report -> report.withOptional(
-                            takesHighest ? report.highestVersion() : null, hasSite ? report.bytesImported() : null))
+                            takesHighest ? report.highestVersion() : null,
+                            hasSite ? report.bytesImported() : null,
+                            takesSteps ? report.step() : null))
                     .toList());
         } catch (TrackerProblemException e) {
             // During an upgrade, two requests may reach trackers of different releases.
             if (!e.is(ProblemCode.UNKNOWN_FIELD)) throw e;
-            send(reports.stream().map(report -> report.withOptional(null, null)).toList());
+            send(reports.stream()
+                    .map(report -> report.withOptional(null, null, null))
+                    .toList());
         }
     }
 

@@ -29,6 +29,9 @@ public enum TrackerFeature {
     /** Invitations, groups, the list of members, status reports and the audit log. */
     MEMBERS("members"),
 
+    /** A subscriber's report takes the progress of local work. */
+    STEPS("steps"),
+
     /** A subscriber's report takes the highest version number that it has verified. */
     HIGHEST_VERSION("highest-version");
 

@@ -95,6 +95,33 @@ class AnnouncerTest {
     }
 
     @Test
+    void the_changes_of_a_deferral_share_a_batch_that_is_due_at_its_end() {
+        announcer.signedIn(0);
+        sendNext(0);
+        try (Announcer.Deferral _ = announcer.defer(SECOND)) {
+            announcer.hold(OTHER, chunks(1));
+            announcer.hold(CONTENT, chunks(1));
+            assertThat(announcer.dueNanos(SECOND)).isEqualTo(SECOND + Announcer.DEFER_NANOS);
+            wakes.set(0);
+        }
+
+        assertThat(wakes).hasValue(1);
+        assertThat(announcer.dueNanos(SECOND)).isLessThan(SECOND);
+        assertThat(sendNext(SECOND).announcements()).hasSize(2);
+    }
+
+    @Test
+    void neither_a_long_update_nor_the_next_one_holds_a_change_back_any_longer() {
+        announcer.signedIn(0);
+        sendNext(0);
+        announcer.defer(0);
+        announcer.hold(CONTENT, chunks(1));
+        announcer.defer(SECOND);
+
+        assertThat(announcer.dueNanos(Announcer.DEFER_NANOS)).isLessThan(Announcer.DEFER_NANOS);
+    }
+
+    @Test
     void sequences_rise_within_an_epoch() {
         announcer.signedIn(0);
         Announcer.Batch first = sendNext(0);

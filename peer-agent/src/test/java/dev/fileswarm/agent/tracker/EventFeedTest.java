@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,6 +127,41 @@ class EventFeedTest {
         assertThat(waits.getLast()).isBetween(FeedPauses.LONGEST_MILLIS / 2, FeedPauses.LONGEST_MILLIS);
         pauses.opened();
         assertThat(pauses.failedMillis()).isZero();
+    }
+
+    @Test
+    void a_watch_reopens_the_stream_and_is_woken_only_by_its_artifact() throws Exception {
+        begin();
+        next();
+        try (RolloutWatches.Handle watch = feed.watches().watch(new PeerName("Anna"), new ArtifactName("model"))) {
+            assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
+            assertThat(next()).isInstanceOf(FeedEvent.Opened.class);
+
+            fake.people.emit("archives", Map.of("owner", "anna", "name", "other"));
+            next();
+            assertThat(watch.await(Duration.ZERO)).isFalse();
+            fake.people.emit("archives", Map.of("owner", "anna", "name", "model"));
+            assertThat(watch.await(Duration.ofSeconds(20))).isTrue();
+            assertThat(watch.isStreaming()).isTrue();
+        }
+    }
+
+    @Test
+    void a_tracker_that_refuses_watches_still_gets_a_stream() throws Exception {
+        AtomicInteger refusals = new AtomicInteger();
+        fake.interceptOutsideContract(request -> {
+            if (!"anna/model".equals(request.getUrl().queryParameter("watch"))) return null;
+            refusals.incrementAndGet();
+            return FakeTracker.problem(400, "unknown-parameter", "watch");
+        });
+        begin();
+        next();
+        try (RolloutWatches.Handle watch = feed.watches().watch(new PeerName("anna"), new ArtifactName("model"))) {
+            assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
+            assertThat(next()).isInstanceOf(FeedEvent.Opened.class);
+            assertThat(refusals).hasValue(1);
+            assertThat(watch.isStreaming()).isFalse();
+        }
     }
 
     private void begin() throws IOException {

@@ -30,7 +30,7 @@ public final class ScriptedRollouts {
      * One state of a rollout.
      *
      * @param subscribers each is {@code NAME STATE [REASON]}. Names that start with "canary" are canaries, and those that start
-     *     with "late" were offline at the start. Those that start with "ahead" run v99.
+     *     with "late" were offline at the start. Those that start with "ahead" run v99. The reason {@code copied N} stands for a step.
      */
     public record Step(String phase, List<String> subscribers) {
         /** The tracker answers 503. */
@@ -154,7 +154,10 @@ public final class ScriptedRollouts {
         if (words[1].equals("downloading"))
             row.putAll(Map.of("bytesDone", 60, "bytesTotal", 100, "bytesPerSecond", 112_000_000, "liveVersion", 1));
         if (words[0].startsWith("ahead")) row.put("liveVersion", 99);
-        if (words.length > 2) row.put("reason", words[2]);
+        if (words.length > 2 && words[2].startsWith("copied ")) {
+            long done = Long.parseLong(words[2].substring("copied ".length()));
+            row.put("step", Map.of("name", "copying", "bytesDone", done, "bytesTotal", 100, "bytesPerSecond", 2));
+        } else if (words.length > 2) row.put("reason", words[2]);
         return row;
     }
 }

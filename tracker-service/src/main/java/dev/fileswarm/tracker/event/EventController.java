@@ -89,6 +89,7 @@ class EventController {
                     | `dial-back` | a Peer that needs you and may be unable to connect; connect to it (topic `introductions`) |
                     | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
                     | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
+                    | `archives` | `{owner, name}`: an archive of an artifact in `watch` has reported a change |
                     | `readers` | `{artifact}`: the readers of a private artifact that you read have changed; renew its grant |
                     | `resync` | `{reason}`: events were missed; reload the resources |
                     | `cursor` | `{}`: only advances the event id |

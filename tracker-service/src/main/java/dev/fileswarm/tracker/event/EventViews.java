@@ -22,6 +22,8 @@ final class EventViews {
         }
     }
 
+    record Archives(String owner, String name) {}
+
     record Reason(String reason) {}
 
     record Nothing() {}

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.message.MessageView;
 import dev.fileswarm.tracker.rollout.RolloutView;
 import java.io.IOException;
@@ -126,6 +127,13 @@ final class StreamLoop {
             List<RolloutView> rollouts = watch.takeNew();
             for (RolloutView rollout : rollouts) write(events.event("rollout", null, rollout));
             if (!rollouts.isEmpty()) out.flush();
+            for (ArtifactId artifact : watch.takeChangedArchives()) {
+                write(events.event(
+                        "archives",
+                        null,
+                        new EventViews.Archives(artifact.owner().text(), artifact.name())));
+                out.flush();
+            }
         } catch (RuntimeException storeIsAway) {
             // The next event or heartbeat tries again.
         }

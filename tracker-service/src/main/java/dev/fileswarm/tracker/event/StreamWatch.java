@@ -1,10 +1,14 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.rollout.ArchiveView;
 import dev.fileswarm.tracker.rollout.RolloutLookup;
 import dev.fileswarm.tracker.rollout.RolloutView;
 import dev.fileswarm.tracker.shared.PeerName;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Produces one stream's {@code rollout} events, in the stream's own thread. Reading a large rollout takes too long for the
+ * Produces one stream's {@code rollout} and {@code archives} events, in the stream's own thread. Reading a large rollout takes too long for the
  * feed's thread, and changes that arrive during a read coalesce into the next one.
  */
 @NullMarked
@@ -22,6 +26,8 @@ final class StreamWatch {
     private final PeerName reader;
     private final Set<TagId> changed = new LinkedHashSet<>();
     private final Map<TagId, RolloutView> sent = new HashMap<>();
+    private final Set<ArtifactId> uncheckedArchives = new HashSet<>();
+    private final Map<ArtifactId, List<ArchiveView>> sentArchives = new HashMap<>();
 
     /** Every watched tag starts as changed, so that a client that connects late still learns the outcome. */
     StreamWatch(RolloutLookup rollouts, EventStream stream) {
@@ -41,8 +47,22 @@ final class StreamWatch {
             rollouts.rollout(tag, reader).ifPresentOrElse(view -> fresh.put(tag, view), () -> sent.remove(tag));
         }
         changed.clear();
+        fresh.keySet().forEach(tag -> uncheckedArchives.add(tag.artifact()));
         fresh.entrySet().removeIf(entry -> entry.getValue().equals(sent.get(entry.getKey())));
         sent.putAll(fresh);
         return List.copyOf(fresh.values());
+    }
+
+    /** The artifacts whose archives have changed, among those that {@link #takeNew} has found readable. */
+    List<ArtifactId> takeChangedArchives() {
+        List<ArtifactId> unchecked = List.copyOf(uncheckedArchives);
+        uncheckedArchives.clear();
+        List<ArtifactId> fresh = new ArrayList<>();
+        for (ArtifactId artifact : unchecked) {
+            List<ArchiveView> archives = rollouts.archives(artifact, reader);
+            if (!archives.equals(sentArchives.getOrDefault(artifact, List.of()))) fresh.add(artifact);
+            sentArchives.put(artifact, archives);
+        }
+        return fresh;
     }
 }

@@ -21,6 +21,7 @@ final class Features {
             "confirm-readers",
             "dial-back",
             "sites",
+            "steps",
             "archives");
 
     static final String DESCRIPTION =

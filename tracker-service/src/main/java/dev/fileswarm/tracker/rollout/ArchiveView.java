@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 @Schema(name = "Archive", description = "A peer that keeps copies of an artifact's versions, and uses none.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record ArchiveView(
+public record ArchiveView(
         @Schema(requiredMode = REQUIRED, example = "vault") String peer,
         @Schema(requiredMode = REQUIRED) boolean online,
 

@@ -4,6 +4,7 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.Audience;
+import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.peer.Membership;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.mapping.Document;
@@ -34,6 +36,7 @@ class Archives {
     private final TagLookup tags;
     private final Peers peers;
     private final OutageGrace grace;
+    private final PendingChanges pending;
     private final Clock clock;
 
     /** The id is {@code MEMBERSHIP/OWNER/NAME}, so that a member's reports are adjacent. */
@@ -46,12 +49,14 @@ class Archives {
             TagLookup tags,
             Peers peers,
             OutageGrace grace,
+            PendingChanges pending,
             Clock clock) {
         this.mongo = mongo;
         this.subscriptions = subscriptions;
         this.tags = tags;
         this.peers = peers;
         this.grace = grace;
+        this.pending = pending;
         this.clock = clock;
     }
 
@@ -63,9 +68,12 @@ class Archives {
             throw new ProblemException(
                     ErrorCode.NOT_ALLOWED,
                     "You do not archive " + artifact + ". Add it to the archives of your subscriptions first.");
-        if (tags.ofArtifacts(List.of(artifact)).stream()
-                .anyMatch(tag -> tag.audience().admits(peer)))
-            Upsert.run(() -> mongo.save(new Stored(id(member.text(), artifact), report.versions())));
+        Optional<CurrentTag> readable = tags.ofArtifacts(List.of(artifact)).stream()
+                .filter(tag -> tag.audience().admits(peer))
+                .findFirst();
+        if (readable.isEmpty()) return;
+        Upsert.run(() -> mongo.save(new Stored(id(member.text(), artifact), report.versions())));
+        pending.announce(readable.get().id()); // streams watch whole artifacts, so any tag will do
     }
 
     /** An agent reports again after each change of its subscriptions. */

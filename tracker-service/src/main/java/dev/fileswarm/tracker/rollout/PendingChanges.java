@@ -100,7 +100,12 @@ class PendingChanges {
         } catch (RuntimeException e) {
             LOG.debug("Could not advance rollouts; the next sweep will", e);
         }
-        due.forEach(tag -> events.publishEvent(new RolloutEvent.Progressed(tag)));
+        due.forEach(this::announce);
+    }
+
+    /** Tells the streams that watch the tag to read it again. */
+    void announce(TagId tag) {
+        events.publishEvent(new RolloutEvent.Progressed(tag));
     }
 
     /** Records outcomes before later reports replace them, as a restart of a subscriber does. */

@@ -21,7 +21,8 @@ record Report(
         @Nullable Long bytesReceived,
         @Nullable String reason,
         @Nullable Long highestVersion,
-        @Nullable Long bytesImported) {
+        @Nullable Long bytesImported,
+        @Nullable Step step) {
 
     /** The report of a subscriber that has said nothing about a rollout yet. */
     static Report waiting(RolloutDocument rollout, @Nullable Long liveVersion) {
@@ -30,6 +31,7 @@ record Report(
                 rollout.attempt(),
                 SubscriberState.WAITING,
                 liveVersion,
+                null,
                 null,
                 null,
                 null,
@@ -51,6 +53,7 @@ record Report(
                 null,
                 null,
                 reason,
+                null,
                 null,
                 null);
     }

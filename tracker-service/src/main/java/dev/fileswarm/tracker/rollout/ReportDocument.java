@@ -35,7 +35,8 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 .append("bytesReceived", report.bytesReceived())
                 .append("reason", report.reason())
                 .append("highestVersion", report.highestVersion())
-                .append("bytesImported", report.bytesImported());
+                .append("bytesImported", report.bytesImported())
+                .append("step", report.step() == null ? null : report.step().toBson());
         bson.values().removeIf(Objects::isNull);
         return bson;
     }
@@ -52,7 +53,8 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 bson.getLong("bytesReceived"),
                 bson.getString("reason"),
                 bson.getLong("highestVersion"),
-                bson.getLong("bytesImported"));
+                bson.getLong("bytesImported"),
+                bson.get("step") instanceof Document step ? Step.of(step) : null);
         return new ReportDocument(
                 bson.getString("rollout"),
                 bson.getString("member"),

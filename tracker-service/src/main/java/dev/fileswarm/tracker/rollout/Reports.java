@@ -94,6 +94,7 @@ class Reports {
         }
         reconciler.reconcileDue(
                 existing.stream().filter(tag -> urgent.contains(tag.id())).toList());
+        urgent.stream().filter(backlog::isSmall).forEach(pending::announce);
         return Collections.nCopies(requests.size(), true);
     }
 

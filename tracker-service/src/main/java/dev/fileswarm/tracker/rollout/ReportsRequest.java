@@ -73,7 +73,9 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
             @Max(MAX_INTEGER)
             @Schema(description = "The bytes that came from other sites. Needs the feature `sites`.")
             @Nullable
-            Long bytesImported) {
+            Long bytesImported,
+
+            @Valid @Nullable Step step) {
 
         Report report() {
 
@@ -88,7 +90,8 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
                     bytesReceived,
                     printable(reason),
                     highestVersion,
-                    bytesImported);
+                    bytesImported,
+                    step);
         }
     }
 

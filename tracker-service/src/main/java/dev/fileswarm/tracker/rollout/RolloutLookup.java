@@ -30,6 +30,7 @@ public class RolloutLookup {
     private final TagLookup tags;
     private final Blocks blocks;
     private final ReadAccess access;
+    private final Archives archives;
 
     RolloutLookup(
             Assignments assignments,
@@ -37,13 +38,15 @@ public class RolloutLookup {
             SubscriptionStore subscriptions,
             TagLookup tags,
             Blocks blocks,
-            ReadAccess access) {
+            ReadAccess access,
+            Archives archives) {
         this.assignments = assignments;
         this.queries = queries;
         this.subscriptions = subscriptions;
         this.tags = tags;
         this.blocks = blocks;
         this.access = access;
+        this.archives = archives;
     }
 
     /** The current assignment of each reader that subscribes to the tag. Empty if the tag does not exist. */
@@ -63,6 +66,11 @@ public class RolloutLookup {
     public Optional<RolloutView> rollout(TagId tag, PeerName reader) {
         return queries.find(tag, blocks.sightOf(reader))
                 .filter(_ -> access.filterFor(Caller.of(reader)).test(access.audienceOf(tag.artifact())));
+    }
+
+    /** The archives of an artifact whose rollout the reader may see. */
+    public List<ArchiveView> archives(ArtifactId artifact, PeerName reader) {
+        return archives.of(artifact, access.audienceOf(artifact), blocks.sightOf(reader));
     }
 
     /** The tags that these artifacts have now. */

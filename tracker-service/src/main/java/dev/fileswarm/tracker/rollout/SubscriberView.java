@@ -51,7 +51,9 @@ record SubscriberView(
 
         @Schema(description = "The bytes that came from other sites; absent if its agent does not count them.")
         @Nullable
-        Long bytesImported) {
+        Long bytesImported,
+
+        @Nullable Step step) {
 
     static SubscriberView of(
             Subscriber subscriber, RolloutDocument rollout, boolean required, boolean canary, boolean admitted) {
@@ -75,7 +77,8 @@ record SubscriberView(
                         : report.reason(),
                 stored == null ? null : stored.updatedAt(),
                 subscriber.peer().site(),
-                report.bytesImported());
+                report.bytesImported(),
+                online ? report.step() : null);
     }
 
     /** The name in lower case, by which lists are sorted. */

@@ -133,6 +133,30 @@ class RolloutEventsTest {
     }
 
     @Test
+    void a_watcher_hears_of_an_archives_report_to_another_tracker() {
+        TestRollout.start(ann, "archived", 1, Map.of());
+        TestPeer vault = peer("vault");
+        vault.api()
+                .send(
+                        "PUT",
+                        "/api/v1/subscriptions",
+                        Map.of("items", List.of(), "archives", List.of(Map.of("owner", ann.name()))))
+                .is(204);
+        try (EventClient client = listen(peer("ci"), "?watch=" + ann.name() + "/archived")) {
+            client.await("archives", event -> event.text("name").equals("archived"));
+
+            vault.api()
+                    .send(
+                            "PUT",
+                            "/api/v1/archives/" + ann.name() + "/archived",
+                            Map.of("versions", List.of(Map.of("number", 1, "state", "archived"))))
+                    .is(204);
+
+            client.await("archives", _ -> client.all("archives").size() == 2);
+        }
+    }
+
+    @Test
     void a_watch_must_name_an_artifact() {
         for (String watch :
                 List.of("model", "ann/model:latest", "ann/", "/model", "ann/m" + "&watch=ann/m".repeat(100))) {

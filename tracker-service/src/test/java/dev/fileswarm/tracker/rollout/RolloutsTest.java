@@ -181,8 +181,8 @@ class RolloutsTest extends RolloutFixture {
     void a_transition_that_a_killed_tracker_never_made_is_made_by_another_trackers_sweep() {
         TestPeer web = subscriber("web");
         TestRollout rollout = start(1, ONE_CANARY);
-        Report live =
-                new Report(rollout.counter(), 0, SubscriberState.LIVE, 1L, null, null, null, null, null, null, null);
+        Report live = new Report(
+                rollout.counter(), 0, SubscriberState.LIVE, 1L, null, null, null, null, null, null, null, null);
         String member = Membership.of(tracker().bean(Peers.class).known(PeerName.of(web.name())))
                 .text();
         tracker()

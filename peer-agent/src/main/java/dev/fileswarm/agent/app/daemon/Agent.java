@@ -178,7 +178,15 @@ public final class Agent implements AgentService, AutoCloseable {
                     settings,
                     held,
                     new DownloadServices.Network(
-                            tracker, artifacts, people, pool, meetings, traffic, duplicate, connectivity()),
+                            tracker,
+                            artifacts,
+                            people,
+                            pool,
+                            meetings,
+                            traffic,
+                            duplicate,
+                            connectivity(),
+                            presence.announcer()),
                     told,
                     opened);
             this.jobs = services.jobs();
@@ -354,7 +362,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public RolloutsService rollouts() {
-        return new OwnSource(tracker, held.trees(), duplicate, settings.name()).rollouts();
+        return new OwnSource(tracker, held.trees(), pool, duplicate, settings.name()).rollouts(people.rolloutWatches());
     }
 
     @Override

@@ -27,6 +27,7 @@ import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
 import dev.fileswarm.agent.swarm.download.engine.PoolDialer;
+import dev.fileswarm.agent.tracker.Announcer;
 import dev.fileswarm.agent.tracker.FeedEvent;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import java.io.IOException;
@@ -46,7 +47,8 @@ record DownloadServices(
             Meetings meetings,
             Traffic traffic,
             DuplicateIdentity duplicate,
-            Connectivity connectivity) {}
+            Connectivity connectivity,
+            Announcer announcer) {}
 
     /** Assembles the parts, and adds those that need closing to {@code opened}. */
     static DownloadServices open(
@@ -87,7 +89,7 @@ record DownloadServices(
         JobManager jobs = opened.add(
                 new JobManager(storage.catalogue(), targets, formerFiles, line, storage.shares()::seeded, log::say));
 
-        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder);
+        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder, network.announcer());
         Subscriptions subscriptions = opened.add(new Subscriptions(
                 settings.home(), settings.subscriptions(), network.tracker(), artifacts, access, log::say));
         network.people().forwardEventsTo(event -> {

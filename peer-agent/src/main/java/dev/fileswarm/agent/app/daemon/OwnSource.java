@@ -3,8 +3,10 @@ package dev.fileswarm.agent.app.daemon;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.fleet.rollout.Rollouts;
+import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.service.SourceProblem;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import java.io.IOException;
 import java.util.Optional;
@@ -12,10 +14,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** What a watch inside the agent has: the agent's tracker, and its knowledge of the copies that it serves. */
 @NullMarked
-record OwnSource(TrackerClient tracker, SharedTrees trees, DuplicateIdentity duplicate, PeerName self)
+record OwnSource(TrackerClient tracker, SharedTrees trees, PeerPool pool, DuplicateIdentity duplicate, PeerName self)
         implements Rollouts.Tracker, Rollouts.Source {
-    Rollouts rollouts() {
-        return new Rollouts(this, this);
+    Rollouts rollouts(RolloutWatches watches) {
+        return new Rollouts(this, this, watches);
     }
 
     @Override
@@ -38,5 +40,10 @@ record OwnSource(TrackerClient tracker, SharedTrees trees, DuplicateIdentity dup
                         change + " since the push, and no other online machine holds all of " + version,
                         "push again; with --snapshot, later changes do not affect a version",
                         /* hidesCopies= */ false));
+    }
+
+    @Override
+    public long uploadedBytes() {
+        return pool.uploadedBytes();
     }
 }

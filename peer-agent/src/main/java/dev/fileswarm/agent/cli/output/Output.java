@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.output;
 
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
@@ -153,7 +154,14 @@ public final class Output {
 
     /** Draws a progress bar with the rate and the time left, which it measures from call to call. */
     public void progress(String label, long doneBytes, long totalBytes) {
-        progress(ProgressText.bar(meter.update(label, doneBytes, totalBytes)));
+        progress(ProgressText.bar(label, meter.update(label, doneBytes, totalBytes)));
+    }
+
+    /** Draws the progress of a step whose rate has been measured elsewhere. */
+    public void progress(String subject, StepProgress step) {
+        String label = step.name() + " " + subject;
+        if (step.bytesTotal() > 0) progress(ProgressText.bar(label, step));
+        else progress(label);
     }
 
     synchronized void progress(ProgressBar bar) {

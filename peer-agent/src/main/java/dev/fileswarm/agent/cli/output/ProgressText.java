@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ProgressText {
     private ProgressText() {}
 
-    /** Such as {@code copying, 40%, 1.2 GB/s, 4 min left}. */
+    /** Such as {@code copying, 40%, 1.2 GB/s, 4:10 left}. */
     public static String of(StepProgress step) {
         return String.join(", ", known(Printable.of(step.name()), percent(step), rate(step), timeLeft(step)));
     }
@@ -32,10 +32,9 @@ public final class ProgressText {
         return seconds.isEmpty() ? "" : Sizes.time(seconds.getAsLong());
     }
 
-    static ProgressBar bar(StepProgress step) {
+    static ProgressBar bar(String label, StepProgress step) {
         String amount = ProgressBar.amount(step.bytesDone(), step.bytesTotal());
-        return new ProgressBar(
-                step.name(), step.bytesDone(), step.bytesTotal(), known(rate(step), timeLeft(step), amount));
+        return new ProgressBar(label, step.bytesDone(), step.bytesTotal(), known(rate(step), timeLeft(step), amount));
     }
 
     private static String timeLeft(StepProgress step) {

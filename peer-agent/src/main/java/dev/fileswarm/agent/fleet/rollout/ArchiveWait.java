@@ -73,6 +73,9 @@ final class ArchiveWait {
                 else pending.add(archive.describe(request.version()));
             }
             pending.forEach(this::note);
+            // Archives report no bytes, but one that receives nothing reports that it waits.
+            boolean isDownloading = archives.values().stream().anyMatch(this::isDownloading);
+            if (isDownloading) poller.deadline().progressed();
             // One failure does not end the wait for the others, for whom this machine may be the only source.
             if (pending.isEmpty())
                 return failures.isEmpty()
@@ -80,20 +83,19 @@ final class ArchiveWait {
                         : new WatchResult.NotArchived(String.join("; ", failures), /* timedOut= */ false);
             Optional<SourceProblem> problem =
                     source.problemWith(new Reference(owner, name, new Reference.Version(request.version())));
-            if (problem.isPresent()
-                    && rollout.completeCopies() == 0
-                    && archives.values().stream().noneMatch(this::isDownloading))
+            if (problem.isPresent() && rollout.completeCopies() == 0 && !isDownloading)
                 return new WatchResult.Stalled(new RolloutSnapshot(rollout, List.of()), problem.get());
-        } while (poller.awaitNext(0));
+        } while (poller.awaitChange(0));
         if (poller.isTrackerDown()) return new WatchResult.Unseen();
         pending.addAll(failures);
         return new WatchResult.NotArchived(String.join("; ", pending), /* timedOut= */ failures.isEmpty());
     }
 
     private boolean isDownloading(Archive archive) {
-        return archive.find(request.version())
-                .filter(version -> version.state().equals("downloading"))
-                .isPresent();
+        return archive.online()
+                && archive.find(request.version())
+                        .filter(version -> version.state().equals("downloading"))
+                        .isPresent();
     }
 
     private boolean hasFailed(Archive archive, Rollout rollout) {

@@ -1,15 +1,20 @@
 package dev.fileswarm.agent.fleet.rollout;
 
+import dev.fileswarm.agent.service.WaitLimit;
+import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Paces repeated reads from the tracker until a timeout, and outlasts the tracker's outages. Not thread-safe. */
+/** Repeats reads from the tracker until a deadline, woken by its events, and outlasts its outages. Not thread-safe. */
 final class Poller {
     private static final long MIN_INTERVAL_MILLIS = 100;
     private static final long MAX_INTERVAL_MILLIS = 2_000;
+
+    /** With events, a periodic read only finds the bytes done, which subscribers report once a second, and repairs a lost event. */
+    private static final long REFRESH_MILLIS = 1_000;
 
     /** A read costs the tracker a pass over all subscribers. */
     private static final long MILLIS_PER_SUBSCRIBER = 2;
@@ -21,14 +26,20 @@ final class Poller {
 
     private final Rollouts.Tracker tracker;
     private final Consumer<String> notes;
-    private final Duration timeout;
+    private final RolloutWatches.Handle events;
+    private final WaitLimit.Deadline deadline;
     private final long startNanos = System.nanoTime();
     private boolean trackerDown;
 
-    Poller(Rollouts.Tracker tracker, Consumer<String> notes, Duration timeout) {
+    Poller(
+            Rollouts.Tracker tracker,
+            RolloutWatches.Handle events,
+            Consumer<String> notes,
+            WaitLimit.Deadline deadline) {
         this.tracker = tracker;
         this.notes = notes;
-        this.timeout = timeout;
+        this.events = events;
+        this.deadline = deadline;
     }
 
     /** Returns empty if the tracker is unreachable or not ready. */
@@ -46,12 +57,29 @@ final class Poller {
         }
     }
 
-    /** Sleeps until the next read is due. Returns false at once if the timeout has passed. */
-    boolean awaitNext(int subscribers) throws InterruptedException {
-        long remainingMillis = timeout.minus(elapsed()).toMillis();
+    /** Waits for an event, or until the next read is due. Returns false at once if the deadline has passed. */
+    boolean awaitChange(int subscribers) throws InterruptedException {
+        return await(subscribers, events.isStreaming() && !trackerDown ? REFRESH_MILLIS : 0);
+    }
+
+    /** Like {@link #awaitChange}, for something that can change without an event. */
+    boolean awaitPoll(int subscribers) throws InterruptedException {
+        return await(subscribers, 0);
+    }
+
+    private boolean await(int subscribers, long minIntervalMillis) throws InterruptedException {
+        long remainingMillis = deadline.remaining().toMillis();
         if (remainingMillis <= 0) return false;
-        Thread.sleep(Math.min(remainingMillis, intervalMillis(elapsed(), subscribers)));
+        long dueMillis = Math.min(remainingMillis, Math.max(minIntervalMillis, intervalMillis(elapsed(), subscribers)));
+        // A large fleet sends events all the time, and they must not raise the rate of reads.
+        long restMillis = Math.min(dueMillis, subscribers * MILLIS_PER_SUBSCRIBER);
+        Thread.sleep(restMillis);
+        events.await(Duration.ofMillis(dueMillis - restMillis));
         return true;
+    }
+
+    WaitLimit.Deadline deadline() {
+        return deadline;
     }
 
     static long intervalMillis(Duration elapsed, int subscribers) {

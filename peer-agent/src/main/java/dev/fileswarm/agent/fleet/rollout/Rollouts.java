@@ -13,19 +13,24 @@ import dev.fileswarm.agent.service.WatchRequest;
 import dev.fileswarm.agent.service.WatchResult;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.TagHistory;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Watches rollouts, and finds what helps to explain one. Thread-safe if its tracker is. */
 public final class Rollouts implements RolloutsService {
     private final Tracker tracker;
     private final Source source;
+    private final RolloutWatches watches;
+    private final LongSupplier nanos;
 
     @FunctionalInterface
     public interface Call<T> {
@@ -43,9 +48,20 @@ public final class Rollouts implements RolloutsService {
     public interface Source {
         /** Empty if this machine serves the version, or is not meant to. */
         Optional<SourceProblem> problemWith(Reference version);
+
+        /** What this machine has sent to others so far. */
+        default long uploadedBytes() {
+            return 0;
+        }
     }
 
-    public Rollouts(Tracker tracker, Source source) {
+    public Rollouts(Tracker tracker, Source source, RolloutWatches watches) {
+        this(tracker, source, watches, System::nanoTime);
+    }
+
+    Rollouts(Tracker tracker, Source source, RolloutWatches watches, LongSupplier nanos) {
+        this.watches = watches;
+        this.nanos = nanos;
         this.tracker = tracker;
         this.source = source;
     }
@@ -53,8 +69,11 @@ public final class Rollouts implements RolloutsService {
     @Override
     public WatchResult watch(WatchRequest request, WatchListener listener)
             throws AgentException, IOException, InterruptedException {
-        try {
-            return new Watch(this, tracker, source, request, listener).run();
+        Reference tag = Reference.parse(request.tag());
+        try (RolloutWatches.Handle events = watches.watch(Objects.requireNonNull(tag.owner()), tag.name())) {
+            Poller poller =
+                    new Poller(tracker, events, listener::note, request.limit().start(nanos));
+            return new Watch(this, poller, source, request, listener).run();
         } catch (TrackerException e) {
             if (Thread.interrupted()) throw (InterruptedException) new InterruptedException().initCause(e);
             throw TrackerProblems.of(e);

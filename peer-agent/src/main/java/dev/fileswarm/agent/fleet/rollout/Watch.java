@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Follows one rollout until its goal is reached. Not thread-safe. */
@@ -30,6 +31,10 @@ final class Watch {
 
     private static final Set<String> GONE =
             Set.of(ProblemCode.ARTIFACT_NOT_FOUND, ProblemCode.TAG_NOT_FOUND, ProblemCode.VERSION_NOT_FOUND);
+
+    /** How far a subscriber is. */
+    private record Position(
+            PeerName peer, String state, @Nullable Long bytes, long stepBytes) {}
 
     private final Rollouts rollouts;
     private final Rollouts.Source source;
@@ -48,18 +53,13 @@ final class Watch {
     private @Nullable RolloutSnapshot last;
     private Duration listedAt = Duration.ZERO;
 
-    Watch(
-            Rollouts rollouts,
-            Rollouts.Tracker tracker,
-            Rollouts.Source source,
-            WatchRequest request,
-            WatchListener listener) {
+    Watch(Rollouts rollouts, Poller poller, Rollouts.Source source, WatchRequest request, WatchListener listener) {
         Reference reference = Reference.parse(request.tag());
         this.rollouts = rollouts;
         this.source = source;
         this.request = request;
         this.listener = listener;
-        this.poller = new Poller(tracker, listener::note, Duration.ofMillis(request.timeoutMillis()));
+        this.poller = poller;
         this.archives = new ArchiveWait(poller, source, request, listener);
         this.owner = Objects.requireNonNull(reference.owner());
         this.tag = (Reference.Tag) reference.selector();
@@ -92,7 +92,7 @@ final class Watch {
             if (rollout.halted() || (rollout.failed() && isSettled(snapshot))) return failed(snapshot);
             Optional<WatchResult> stalled = checkSource(snapshot);
             if (stalled.isPresent()) return stalled.get();
-        } while (poller.awaitNext(last == null ? 0 : last.subscribers().size()));
+        } while (poller.awaitChange(last == null ? 0 : last.subscribers().size()));
         if (last != null && last.rollout().failed()) return failed(last);
         if (last == null || poller.isTrackerDown()) return new WatchResult.Unseen();
         return new WatchResult.TimedOut(last, missing(last));
@@ -117,9 +117,25 @@ final class Watch {
             listener.warning("the last subscriber has left; waiting for another");
             explainNoSubscribers(rollout);
         }
+        poller.deadline().observe(positions(snapshot));
         last = snapshot;
         listedAt = poller.elapsed();
         return Optional.of(snapshot);
+    }
+
+    /** Once a rollout is released, machines that keep joining do not prolong the wait for one that is stuck. */
+    private Set<Position> positions(RolloutSnapshot snapshot) {
+        List<Subscriber> missing = missing(snapshot);
+        List<Subscriber> awaited =
+                snapshot.rollout().released() && !missing.isEmpty() ? missing : snapshot.subscribers();
+        return awaited.stream()
+                .filter(one -> one.online() && (State.of(one) != State.WAITING || one.step() != null))
+                .map(one -> new Position(
+                        one.peer(),
+                        one.state(),
+                        one.bytesDone(),
+                        one.step() == null ? 0 : one.step().bytesDone()))
+                .collect(Collectors.toSet());
     }
 
     private void begin(RolloutSnapshot snapshot) throws IOException {
@@ -231,6 +247,7 @@ final class Watch {
                             tracker.artifacts().completeCopies(owner, version.name(), request.version(), self))
                     .orElse(copies);
             listener.copies(copies);
+            poller.deadline().observe(Set.of(List.of((long) copies, source.uploadedBytes())));
             if (copies >= request.copies()) return new WatchResult.Reached();
             if (request.endsIfSuperseded() && isSuperseded()) {
                 listener.warning(
@@ -242,8 +259,16 @@ final class Watch {
             if (rollout == null || rollout.counter() != request.counter()) continue;
             Optional<WatchResult> stalled = readSubscribers(rollout).flatMap(this::checkSource);
             if (stalled.isPresent()) return stalled.get();
-        } while (poller.awaitNext(request.copies()));
+        } while (poller.awaitPoll(request.copies()) || extendForDownloads());
         return new WatchResult.TooFewCopies(copies);
+    }
+
+    /** Subscribers may be fetching their copies from other machines. Returns whether the wait goes on. */
+    private boolean extendForDownloads() throws IOException {
+        if (!request.limit().idle()) return false;
+        if (readRollout().filter(rollout -> rollout.counts().downloading() > 0).isEmpty()) return false;
+        poller.deadline().progressed();
+        return true;
     }
 
     private boolean isSuperseded() throws IOException {

@@ -93,7 +93,8 @@ final class ArchiveStatus {
                 progress.bytesPerSecond(),
                 progress.bytesReceived(),
                 "v" + number + ": " + progress.reason(),
-                progress.commands());
+                progress.commands(),
+                progress.step());
     }
 
     /** An untagged version counts only until it has been tried. */

@@ -2,14 +2,15 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.service.StepMeter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
-import java.util.function.BooleanSupplier;
 
 /** Hashes the files that no record vouches for. A large one is not read again while it stays as it is. Not thread-safe. */
 final class ContentCheck {
@@ -17,11 +18,11 @@ final class ContentCheck {
 
     private record Hashed(FileIdentity identity, ContentId content) {}
 
-    private final BooleanSupplier isStopping;
+    private final FollowerStatus status;
     private final Map<Path, Hashed> hashed = new HashMap<>();
 
-    ContentCheck(BooleanSupplier isStopping) {
-        this.isStopping = isStopping;
+    ContentCheck(FollowerStatus status) {
+        this.status = status;
     }
 
     /** A file that cannot be read, or that is being written, has no known content. */
@@ -30,18 +31,26 @@ final class ContentCheck {
         Hashed known = hashed.get(file);
         if (known != null && known.identity().equals(identity))
             return known.content().equals(expected);
+        StepMeter meter = new StepMeter(System::nanoTime);
         try {
-            ContentId content = ContentHasher.hash(file, ChunkLayout::standard, (_, _) -> requireRunning())
+            ContentId content = ContentHasher.hash(file, ChunkLayout::standard, (done, total) -> {
+                        requireRunning();
+                        StepProgress step = meter.update(StepProgress.CHECKING, done, total);
+                        if (step.bytesPerSecond() > 0)
+                            status.showStep(step); // a small file is done before it has a rate
+                    })
                     .content();
             if (identity.sizeBytes() >= MIN_REMEMBERED_BYTES) hashed.put(file, new Hashed(identity, content));
             return content.equals(expected);
         } catch (IOException e) {
             requireRunning();
             return false;
+        } finally {
+            status.showStep(null);
         }
     }
 
     private void requireRunning() {
-        if (isStopping.getAsBoolean()) throw new CancellationException("the subscription stops");
+        if (status.isStopping()) throw new CancellationException("the subscription stops");
     }
 }

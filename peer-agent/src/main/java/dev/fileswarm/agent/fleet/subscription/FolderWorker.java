@@ -62,7 +62,7 @@ abstract sealed class FolderWorker permits Follower, Archiver {
         this.path = subscription.folderOf(name);
         this.context = context;
         this.status = new FollowerStatus(context.onChange());
-        this.contents = new ContentCheck(status::isStopping);
+        this.contents = new ContentCheck(status);
     }
 
     /**

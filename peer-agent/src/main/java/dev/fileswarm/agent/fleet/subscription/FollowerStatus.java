@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.SubscriberProgress;
@@ -72,6 +73,9 @@ final class FollowerStatus {
     @GuardedBy("this")
     private @Nullable Long readyVersion;
 
+    @GuardedBy("this")
+    private @Nullable StepProgress step;
+
     /** What the tracker has acknowledged last. */
     @GuardedBy("this")
     private @Nullable Snapshot reported;
@@ -125,12 +129,19 @@ final class FollowerStatus {
         restoring = null;
     }
 
+    /** Shows local work beside the state; null when it has ended. */
+    synchronized void showStep(@Nullable StepProgress next) {
+        step = next;
+    }
+
     synchronized void showHook(@Nullable Long version) {
         hookVersion = version;
     }
 
     synchronized void showReady(Goal pursued, @Nullable Long lastGood) {
-        if (goal != null && goal.isSameTry(pursued)) readyVersion = lastGood;
+        if (goal == null || !goal.isSameTry(pursued) || Objects.equals(readyVersion, lastGood)) return;
+        readyVersion = lastGood;
+        onChange.run();
     }
 
     synchronized boolean undoes(FolderRecord.Switch change) {
@@ -252,7 +263,7 @@ final class FollowerStatus {
         return new Snapshot(
                 goal,
                 refused,
-                refused == null ? progress : SubscriberProgress.failed(refusal),
+                refused == null ? progress.withStep(step) : SubscriberProgress.failed(refusal),
                 leftovers,
                 importedBytes,
                 staysOnLastGood ? readyVersion : null);

@@ -102,11 +102,12 @@ final class Reporter {
         Assignment refused = status.refused();
         if (refused != null) {
             return Optional.of(reportOf(follower, refused.move().counter(), refused.attempt(), status.progress())
-                    .withOptional(artifacts.highestNumber(follower.reference()), null));
+                    .withOptional(artifacts.highestNumber(follower.reference()), null, null));
         }
         return Optional.ofNullable(status.goal())
                 .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), status.progress())
-                        .withOptional(null, status.importedBytes()));
+                        .withOptional(
+                                null, status.importedBytes(), status.progress().step()));
     }
 
     private static SubscriberReport reportOf(

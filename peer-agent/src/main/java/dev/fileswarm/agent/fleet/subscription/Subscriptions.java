@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
@@ -23,6 +24,7 @@ import java.nio.file.AccessMode;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,6 +49,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     private final Followers followers;
     private final Reporter reporter;
     private final TrackerSync sync;
+    private final ChangeSignal stateChanges = new ChangeSignal();
 
     /** Changed under the lock of this object. */
     private volatile SubscriptionList list;
@@ -86,7 +89,10 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                 known,
                 new Semaphore(MAX_DOWNLOADS, /* fair= */ true),
                 notices,
-                changes::release));
+                () -> {
+                    changes.release();
+                    stateChanges.signal();
+                }));
         this.reporter = new Reporter(tracker.subscriptions(), artifacts, followers, changes);
         this.sync = new TrackerSync(tracker.subscriptions(), artifacts, followers, reporter, notices);
     }
@@ -199,6 +205,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         known.retain(next.all());
         followers.follow(next.all(), retried);
         sync.setSubscriptions(next.all());
+        stateChanges.signal();
     }
 
     private void startLoops() {
@@ -228,6 +235,11 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
             statuses.addAll(own.isEmpty() ? List.of(subscriptions.emptyStatus(subscription, unassigned)) : own);
         }
         return statuses;
+    }
+
+    @Override
+    public long awaitChange(long seen, long timeoutMillis) throws InterruptedException {
+        return stateChanges.await(seen, Duration.ofMillis(timeoutMillis));
     }
 
     private Advice whyUnassigned(Subscription subscription) {

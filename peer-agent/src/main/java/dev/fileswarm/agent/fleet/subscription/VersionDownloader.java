@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.StepMeter;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import java.io.IOException;
@@ -28,6 +29,7 @@ final class VersionDownloader implements KeptVersions.Downloader {
     private final Semaphore slots;
     private final FetchOptions options;
     private final AtomicBoolean hasSlot = new AtomicBoolean();
+    private final StepMeter steps = new StepMeter(System::nanoTime);
     private volatile long advancedNanos;
     private volatile long doneBytes;
 
@@ -66,12 +68,13 @@ final class VersionDownloader implements KeptVersions.Downloader {
             throw e;
         } finally {
             releaseSlot();
+            status.showStep(null);
         }
     }
 
     private void takeSlot() throws InterruptedException {
         if (!slots.tryAcquire()) {
-            status.showDownload(version, SubscriberProgress.waiting("other subscriptions are downloading"));
+            status.showDownload(version, SubscriberProgress.QUEUED);
             slots.acquire();
         }
         hasSlot.set(true);
@@ -85,7 +88,12 @@ final class VersionDownloader implements KeptVersions.Downloader {
 
     private void on(AgentEvent event) {
         if (event instanceof AgentEvent.Imported(long bytes)) status.countImported(version, bytes);
-        if (event instanceof AgentEvent.Hashing) advancedNanos = System.nanoTime();
+        if (event instanceof AgentEvent.Hashing || event instanceof AgentEvent.Progress)
+            status.showStep(steps.follow(event));
+        if (event instanceof AgentEvent.Hashing) {
+            advancedNanos = System.nanoTime();
+            show(State.DOWNLOADING, 0, null);
+        }
         if (!(event instanceof AgentEvent.Progress progress)) return;
         if (progress.bytes() != doneBytes) advancedNanos = System.nanoTime();
         doneBytes = progress.bytes();

@@ -20,6 +20,7 @@ import dev.fileswarm.agent.service.KeptFileDamagedException;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.tracker.Announcer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,10 +86,11 @@ final class VersionStore {
                 .filter(other -> other.condition() == Condition.COMPLETE && other.number() != version.number())
                 .filter(other -> Files.exists(folder.rootOf(other)))
                 .findFirst();
-        try {
+        if (base.isEmpty()) return download(wanted, version, base, downloader);
+        try (Announcer.Deferral _ = trees.announcer().defer(System.nanoTime())) {
             return download(wanted, version, base, downloader);
         } catch (KeptFileDamagedException e) {
-            if (base.isEmpty()) throw e;
+
             // A linked file may be damaged under its recorded size and mtime. Copies are verified, and fetched if they
             // are wrong.
             log.warn("{} is staged without hard links: {}", wanted.reference(), e.getMessage());

@@ -29,6 +29,7 @@ import dev.fileswarm.agent.tracker.Presence;
 import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.PresenceListeners;
 import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -138,6 +139,10 @@ public final class People implements PeopleService, AutoCloseable {
     /** Passes the tracker's events on from now on, since a session has only one stream. */
     public void forwardEventsTo(FeedListener listener) {
         otherListener = listener;
+    }
+
+    public RolloutWatches rolloutWatches() {
+        return feed.watches();
     }
 
     /** Asks the presence to look when the events end. */

@@ -145,6 +145,7 @@ final class TableKeeper implements AutoCloseable {
                     FeedEvent.Assigned _,
                     FeedEvent.DialBack _,
                     FeedEvent.ReadersChanged _,
+                    FeedEvent.RolloutChanged _,
                     FeedEvent.Introduced _ -> false;
         };
     }
@@ -213,6 +214,7 @@ final class TableKeeper implements AutoCloseable {
                     FeedEvent.Assigned _,
                     FeedEvent.DialBack _,
                     FeedEvent.ReadersChanged _,
+                    FeedEvent.RolloutChanged _,
                     FeedEvent.Introduced _ -> {}
         }
     }

@@ -59,6 +59,7 @@ final class TrackerEvents implements FeedListener, PresenceListener, RetryListen
                     FeedEvent.PeerOffline _,
                     FeedEvent.OffersChanged _,
                     FeedEvent.Assigned _,
+                    FeedEvent.RolloutChanged _,
                     FeedEvent.DialBack _,
                     FeedEvent.ReadersChanged _ -> {}
         }

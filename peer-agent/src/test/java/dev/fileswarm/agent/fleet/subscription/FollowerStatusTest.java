@@ -3,12 +3,18 @@ package dev.fileswarm.agent.fleet.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.base.model.StepProgress;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +53,34 @@ class FollowerStatusTest {
         assertThat(reports).hasValue(1);
         status.beginRestoring("v1 lacks a file");
         assertThat(reports).hasValue(2);
+    }
+
+    @Test
+    void a_download_shows_each_local_step_until_it_ends(@TempDir Path folder) throws Exception {
+        ArtifactVersion version = publish(folder);
+        FollowerStatus status = new FollowerStatus(() -> {});
+        status.assign(Goal.released(version, 1));
+        List<AgentEvent> events = List.of(
+                new AgentEvent.Hashing("app", 1, 2, StepProgress.COPYING),
+                new AgentEvent.Progress("transferring", 2, 3, 7, null, List.of(), null),
+                new AgentEvent.Progress("finishing", 3, 3, 0, null, List.of(), null));
+
+        List<StepProgress> shown = new VersionDownloader(version, status, new Semaphore(1), FetchOptions.DEFAULT)
+                .run(listener -> {
+                    List<StepProgress> activities = new ArrayList<>();
+                    for (AgentEvent event : events) {
+                        listener.on(event);
+                        activities.add(status.snapshot().progress().activity().orElseThrow());
+                    }
+                    return activities;
+                });
+
+        assertThat(shown)
+                .containsExactly(
+                        new StepProgress("copying", 1, 2, 0),
+                        new StepProgress("downloading", 2, 3, 7),
+                        new StepProgress("syncing", 0, 0, 0));
+        assertThat(status.snapshot().progress().step()).isNull();
     }
 
     private static ArtifactVersion publish(Path folder) throws Exception {

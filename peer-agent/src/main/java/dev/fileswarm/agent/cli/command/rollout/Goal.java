@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.service.Requirement;
-import java.time.Duration;
+import dev.fileswarm.agent.service.WaitLimit;
 
 /**
  * What a command waits for after it has moved a tag.
@@ -11,7 +11,6 @@ import java.time.Duration;
  * @param copies how many other peers must hold the version; 0 for none
  * @param endsIfSuperseded whether to stop waiting for copies when the tag moves to another version
  * @param needsSource whether to give up when the subscribers wait for a version that no online machine holds
- * @param timeout for the whole wait
  */
 public record Goal(
         boolean live,
@@ -19,7 +18,7 @@ public record Goal(
         int copies,
         boolean endsIfSuperseded,
         boolean needsSource,
-        Duration timeout) {
+        WaitLimit timeout) {
     public boolean waits() {
         return live || copies > 0;
     }

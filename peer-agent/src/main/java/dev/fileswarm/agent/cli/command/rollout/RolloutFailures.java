@@ -10,10 +10,10 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
 import dev.fileswarm.agent.service.SourceProblem;
+import dev.fileswarm.agent.service.WaitLimit;
 import dev.fileswarm.agent.service.WatchResult;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +79,7 @@ final class RolloutFailures {
     }
 
     /** The subscribers in {@code missing} are not live, though they have to be. */
-    private static CommandFailure timedOut(RolloutSnapshot snapshot, List<Subscriber> missing, Duration timeout) {
+    private static CommandFailure timedOut(RolloutSnapshot snapshot, List<Subscriber> missing, WaitLimit timeout) {
         if (snapshot.subscribers().isEmpty()) {
             return CommandFailure.failed(
                     TIMED_OUT,
@@ -118,7 +118,7 @@ final class RolloutFailures {
                 .command("rollout retry " + snapshot.argument());
     }
 
-    private static CommandFailure timedOutUnseen(Reference tag, Duration timeout) {
+    private static CommandFailure timedOutUnseen(Reference tag, WaitLimit timeout) {
         return CommandFailure.failed(
                 TIMED_OUT,
                 after(timeout) + "the state of " + tag + " is unknown",
@@ -126,7 +126,7 @@ final class RolloutFailures {
                 keepWatching(tag));
     }
 
-    private static CommandFailure notArchived(RolloutId id, WatchResult.NotArchived result, Duration timeout) {
+    private static CommandFailure notArchived(RolloutId id, WatchResult.NotArchived result, WaitLimit timeout) {
         String message = id.versionReference() + " is not archived";
         String why = Printable.of(result.why());
         if (result.timedOut())
@@ -179,8 +179,9 @@ final class RolloutFailures {
         return Advice.of("the rollout continues; follow it: ").and(watchCommand(tag));
     }
 
-    private static String after(Duration timeout) {
-        return "timed out after " + Sizes.time(timeout.toSeconds()) + "; ";
+    private static String after(WaitLimit timeout) {
+        return "timed out after " + Sizes.time(timeout.duration().toSeconds())
+                + (timeout.idle() ? " without progress; " : "; ");
     }
 
     /** The first few distinct reasons, each after the subscribers that gave it. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
 import dev.fileswarm.agent.tracker.Rollout;
@@ -60,6 +61,7 @@ final class RolloutJson {
         fields.put("bytesReceived", subscriber.bytesReceived());
         fields.put("reason", subscriber.reason());
         fields.put("switching", subscriber.switching());
+        if (subscriber.step() != null) fields.put("step", RecordFields.of(subscriber.step()));
         if (subscriber.site() != null) {
             fields.put("site", subscriber.site());
             fields.put("bytesImported", subscriber.bytesImported());

@@ -1,8 +1,10 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.TextWidth;
+import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
@@ -22,20 +24,40 @@ final class RolloutTable {
 
     private record Column(String title, Function<Subscriber, String> cell) {}
 
-    private static final List<Column> COLUMNS = List.of(
-            new Column("PEER", subscriber -> subscriber.peer().value()),
-            new Column("STATE", subscriber -> State.of(subscriber).toString()),
+    private static final Column PEER =
+            new Column("PEER", subscriber -> subscriber.peer().value());
+    private static final Column STATE =
+            new Column("STATE", subscriber -> State.of(subscriber).toString());
+    private static final Column VERSION =
+            new Column("VERSION", subscriber -> subscriber.liveVersion() == null ? "" : "v" + subscriber.liveVersion());
+
+    private static final List<Column> TERMINAL_COLUMNS = List.of(
+            PEER,
+            STATE,
+            new Column(
+                    "STEP",
+                    one -> one.step() == null ? "" : Printable.of(one.step().name())),
+            ofActivity("PROGRESS", ProgressText::percent),
+            ofActivity("SPEED", ProgressText::rate),
+            ofActivity("LEFT", ProgressText::time),
+            VERSION,
+            new Column("REASON", subscriber -> reason(subscriber, ReasonLines::last)));
+
+    /** Scripts rely on these. */
+    private static final List<Column> PIPE_COLUMNS = List.of(
+            PEER,
+            STATE,
             new Column("PROGRESS", RolloutTable::progress),
             new Column("SPEED", RolloutTable::speed),
-            new Column(
-                    "VERSION", subscriber -> subscriber.liveVersion() == null ? "" : "v" + subscriber.liveVersion()));
+            VERSION,
+            new Column("REASON", RolloutTable::reason));
 
     private RolloutTable() {}
 
     /** The lines for a terminal, each cut to {@code cells}. A column that is empty in every row is left out. */
     static List<Style.Span> forTerminal(RolloutSnapshot snapshot, int maxRows, int cells) {
         List<Subscriber> shown = snapshot.byUrgency().stream().limit(maxRows).toList();
-        List<Column> columns = columns(subscriber -> reason(subscriber, ReasonLines::last))
+        List<Column> columns = TERMINAL_COLUMNS.stream()
                 .filter(column ->
                         shown.stream().anyMatch(row -> !column.cell().apply(row).isEmpty()))
                 .toList();
@@ -46,14 +68,14 @@ final class RolloutTable {
 
     /** The lines for a program: all rows and columns, with a dash in each empty cell. */
     static List<Style.Span> forPipe(RolloutSnapshot snapshot) {
-        List<Column> columns = columns(RolloutTable::reason)
+        List<Column> columns = PIPE_COLUMNS.stream()
                 .map(column -> new Column(column.title(), column.cell().andThen(cell -> cell.isEmpty() ? "-" : cell)))
                 .toList();
         return lines(snapshot, snapshot.byUrgency(), columns);
     }
 
-    private static Stream<Column> columns(Function<Subscriber, String> reason) {
-        return Stream.concat(COLUMNS.stream(), Stream.of(new Column("REASON", reason)));
+    private static Column ofActivity(String title, Function<StepProgress, String> cell) {
+        return new Column(title, subscriber -> subscriber.activity().map(cell).orElse(""));
     }
 
     private static List<Style.Span> lines(RolloutSnapshot snapshot, List<Subscriber> shown, List<Column> columns) {

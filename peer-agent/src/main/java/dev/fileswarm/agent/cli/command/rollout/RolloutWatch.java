@@ -17,9 +17,11 @@ import dev.fileswarm.agent.service.RolloutsService;
 import dev.fileswarm.agent.service.WatchRequest;
 import dev.fileswarm.agent.service.WatchResult;
 import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +77,7 @@ public final class RolloutWatch implements RolloutsService.WatchListener {
                 return invocation.member().read(call::make);
             }
         };
-        return new Rollouts(tracker, _ -> Optional.empty());
+        return new Rollouts(tracker, _ -> Optional.empty(), RolloutWatches.withoutStream());
     }
 
     private Map<String, Object> await() throws IOException, AgentException, InterruptedException {
@@ -120,7 +122,7 @@ public final class RolloutWatch implements RolloutsService.WatchListener {
                 goal.endsIfSuperseded(),
                 invocation.config().name().orElse(null),
                 goal.needsSource(),
-                goal.timeout().minusNanos(System.nanoTime() - startNanos).toMillis());
+                goal.timeout().after(Duration.ofNanos(System.nanoTime() - startNanos)));
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.Requirement;
-import java.time.Duration;
+import dev.fileswarm.agent.service.WaitLimit;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +13,6 @@ import picocli.CommandLine.Option;
 
 /** The options that make a command wait for a rollout. */
 public final class WaitOptions {
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(30);
 
     static final class Candidates implements Iterable<String> {
         @Override
@@ -38,7 +37,10 @@ public final class WaitOptions {
     @Nullable
     Integer copies;
 
-    @Option(names = "--timeout", paramLabel = "DURATION", description = "Stop waiting after this time (default: 30m).")
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "Stop waiting after this time (default: 30m without progress).")
     @Nullable
     String timeout;
 
@@ -70,8 +72,8 @@ public final class WaitOptions {
                 timeout());
     }
 
-    private Duration timeout() {
-        return timeout == null ? DEFAULT_TIMEOUT : Times.parse("--timeout", timeout);
+    private WaitLimit timeout() {
+        return timeout == null ? WaitLimit.DEFAULT : WaitLimit.total(Times.parse("--timeout", timeout));
     }
 
     private static Requirement parse(String text) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
@@ -11,16 +12,20 @@ import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.WaitLimit;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Waits until every artifact of a subscription is live, and shows the progress meanwhile. */
 final class LiveWait {
-    static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(30);
+    /** A change of state ends the wait at once. The bytes done are read at this interval. */
+    private static final long REDRAW_MILLIS = 500;
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    /** How far an artifact is. */
+    private record Position(String folder, State state, long bytes, long stepBytes) {}
 
     private final SubscriptionsService subscriptions;
     private final Subscription subscription;
@@ -35,7 +40,11 @@ final class LiveWait {
 
     /** Returns the statuses of this subscription, of which there is at least one. */
     List<SubscriptionStatus> statuses() throws AgentException, IOException {
-        List<SubscriptionStatus> statuses = subscriptions.list().stream()
+        return ownAmong(subscriptions.list());
+    }
+
+    private List<SubscriptionStatus> ownAmong(List<SubscriptionStatus> all) throws AgentException {
+        List<SubscriptionStatus> statuses = all.stream()
                 .filter(status -> status.subscription().pattern().equals(subscription.pattern())
                         && status.subscription().archive() == subscription.archive())
                 .toList();
@@ -47,11 +56,13 @@ final class LiveWait {
     }
 
     /** Fails if an artifact fails, or on the timeout. The subscription stays in either case. */
-    List<SubscriptionStatus> await(Duration timeout) throws AgentException, IOException, InterruptedException {
-        long startNanos = System.nanoTime();
+    List<SubscriptionStatus> await(WaitLimit.Deadline deadline)
+            throws AgentException, IOException, InterruptedException {
+        long changes = 0;
         try {
             while (true) {
-                List<SubscriptionStatus> statuses = awaited();
+                List<SubscriptionStatus> all = subscriptions.list();
+                List<SubscriptionStatus> statuses = awaited(ownAmong(all));
                 statuses.forEach(LiveWait::requireNotFailed);
                 Optional<SubscriptionStatus> pending = statuses.stream()
                         .filter(status -> status.progress().state() != State.LIVE
@@ -62,9 +73,12 @@ final class LiveWait {
                     statuses.forEach(this::tellLive);
                     return statuses;
                 }
-                if (System.nanoTime() - startNanos > timeout.toNanos()) throw timedOut(pending.get());
+                boolean isQueued = pending.get().progress().equals(SubscriberProgress.QUEUED);
+                deadline.observe(positions(isQueued ? all : statuses));
+                long remainingMillis = deadline.remaining().toMillis();
+                if (remainingMillis <= 0) throw timedOut(pending.get());
                 show(pending.get());
-                Thread.sleep(POLL_INTERVAL);
+                changes = subscriptions.awaitChange(changes, Math.min(REDRAW_MILLIS, remainingMillis));
             }
         } finally {
             output.progress("");
@@ -72,13 +86,24 @@ final class LiveWait {
     }
 
     /** A wildcard does not wait for an artifact that has been removed, unless it covers no other. */
-    private List<SubscriptionStatus> awaited() throws AgentException, IOException {
-        List<SubscriptionStatus> all = statuses();
+    private static List<SubscriptionStatus> awaited(List<SubscriptionStatus> all) {
         List<SubscriptionStatus> assigned = all.stream()
                 .filter(status ->
                         status.wantedVersion() != null || status.progress().state() == State.FAILED)
                 .toList();
         return assigned.isEmpty() ? all : assigned;
+    }
+
+    private static Set<Position> positions(List<SubscriptionStatus> statuses) {
+        Set<Position> positions = new HashSet<>();
+        for (SubscriptionStatus status : statuses) {
+            SubscriberProgress progress = status.progress();
+            StepProgress step = progress.step();
+            if (progress.state() != State.WAITING || step != null)
+                positions.add(new Position(
+                        status.folder(), progress.state(), progress.bytesDone(), step == null ? 0 : step.bytesDone()));
+        }
+        return positions;
     }
 
     private static void requireNotFailed(SubscriptionStatus status) {
@@ -106,8 +131,8 @@ final class LiveWait {
         if (!reason.isEmpty() && !reason.equals(lastReason))
             output.note(Advice.of(status.artifact() + ": ").and(reason));
         lastReason = reason;
-        if (progress.state() == State.DOWNLOADING)
-            output.progress(status.artifact(), progress.bytesDone(), progress.bytesTotal());
+        progress.activity()
+                .ifPresentOrElse(step -> output.progress(status.artifact(), step), () -> output.progress(""));
     }
 
     private void tellLive(SubscriptionStatus status) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.SubscriberProgress;
@@ -33,6 +34,7 @@ final class StatusRows {
         fields.put("maxSize", subscription.maxBytes());
         fields.put("onUpdate", subscription.onUpdate());
         fields.put("configured", status.configured());
+        progress.activity().ifPresent(activity -> fields.put("activity", RecordFields.of(activity)));
         if (subscription.archive()) fields.put("archive", true);
         if (!status.leftovers().isEmpty())
             fields.put(
@@ -44,6 +46,9 @@ final class StatusRows {
     /** The lines that explain a status below the table. */
     static List<Advice> notes(SubscriptionStatus status) {
         List<Advice> notes = new ArrayList<>();
+        status.progress()
+                .activity()
+                .ifPresent(activity -> notes.add(Advice.of(status.artifact() + ": " + ProgressText.of(activity))));
         if (status.progress().reason() != null)
             notes.add(Advice.of(status.artifact() + ": ").and(status.progress().explanation()));
         for (SubscriptionStatus.Leftover left : status.leftovers())

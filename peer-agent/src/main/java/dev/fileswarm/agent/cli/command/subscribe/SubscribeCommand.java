@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.WaitLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +85,10 @@ public final class SubscribeCommand extends Command implements WritesFolder {
     @Option(names = "--wait", description = "Return once the version is live, or the last good one during a rollout.")
     boolean waits;
 
-    @Option(names = "--timeout", paramLabel = "D", description = "With --wait, fail after this long (default: 30m).")
+    @Option(
+            names = "--timeout",
+            paramLabel = "D",
+            description = "With --wait, fail after this long (default: 30m without progress).")
     @Nullable
     String timeout;
 
@@ -96,7 +100,7 @@ public final class SubscribeCommand extends Command implements WritesFolder {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Subscription subscription = subscription();
-        Duration waitLimit = waitLimit();
+        WaitLimit waitLimit = waitLimit();
         SubscriptionsService subscriptions = agent().subscriptions();
         subscriptions.subscribe(subscription);
         output().done((archive ? "archiving " : "subscribed to ") + subscription.reference() + " in "
@@ -105,7 +109,7 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         if (onUpdate != null)
             HookAdvice.of(onUpdate, surroundings().environment()).ifPresent(output()::warn);
         LiveWait wait = new LiveWait(subscriptions, subscription, output());
-        List<SubscriptionStatus> statuses = waits ? wait.await(waitLimit) : wait.statuses();
+        List<SubscriptionStatus> statuses = waits ? wait.await(waitLimit.start(System::nanoTime)) : wait.statuses();
         if (!waits && statuses.stream().allMatch(status -> status.wantedVersion() == null)) {
             Advice reason = statuses.getFirst().progress().explanation();
             output().note(reason.isEmpty() ? Advice.of("no version is known yet") : reason);
@@ -138,10 +142,10 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         }
     }
 
-    private Duration waitLimit() {
-        if (timeout == null) return LiveWait.DEFAULT_TIMEOUT;
+    private WaitLimit waitLimit() {
+        if (timeout == null) return WaitLimit.DEFAULT;
         if (!waits)
             throw CommandFailure.usage("--timeout needs --wait", "add --wait, or use --hook-timeout to limit the hook");
-        return Times.parse("--timeout", timeout);
+        return WaitLimit.total(Times.parse("--timeout", timeout));
     }
 }

@@ -111,6 +111,18 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void a_terminal_shows_the_step_of_a_subscriber_and_a_pipe_keeps_its_columns() {
+        rollouts.play(Step.of("released", "web downloading copied 20"));
+        CommandLineRunner terminal = new CommandLineRunner(folder)
+                .with("FILESWARM_HOME", anna.home().toString())
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .onTerminal();
+
+        assertThat(ok(terminal, "rollout status NAME").out()).containsPattern("downloading +copying +20% .*/s +0:40");
+        assertThat(ok(anna, "rollout status NAME").out()).containsPattern("downloading +60% +112.0 MB/s +v1");
+    }
+
+    @Test
     void json_has_the_same_changes_and_one_result_at_the_end() {
         rollouts.play(Step.of("staging", "web downloading"), Step.of("released", "web live"));
 
@@ -437,8 +449,8 @@ class RolloutCommandsTest {
                 .startsWith(
                         "anna/NAME v1: released, 400 of 500 live",
                         "1 failed, 96 downloading, 1 waiting, 1 offline, 1 staged",
-                        "PEER     STATE        PROGRESS  SPEED       VERSION  REASON")
-                .contains("web-400  downloading  60%       112.0 MB/s  v1")
+                        "PEER     STATE        PROGRESS  SPEED       LEFT  VERSION  REASON")
+                .contains("web-400  downloading  60%       112.0 MB/s  0:01  v1")
                 .endsWith("and 485 more");
         assertThat(ran.out().lines().skip(3).findFirst().orElseThrow()).matches("z +failed +漢字.*…");
         assertThat(ran.err()).containsSubsequence("and 485 more", "\u001b[18A", "\r\u001b[J");

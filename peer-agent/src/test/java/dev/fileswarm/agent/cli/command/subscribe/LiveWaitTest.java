@@ -1,0 +1,78 @@
+package dev.fileswarm.agent.cli.command.subscribe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fileswarm.agent.app.localapi.StubAgent;
+import dev.fileswarm.agent.base.model.StepProgress;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.service.WaitLimit;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** Each state of a subscription lasts 20 minutes, and it is live after the last. */
+class LiveWaitTest {
+    private static final Subscription MODEL = Subscription.of("anna/model", "/srv/model");
+
+    @Test
+    void the_default_limit_outlasts_local_steps_and_a_download() throws Exception {
+        assertThat(await(WaitLimit.DEFAULT, copied(1), copied(2), copied(3), received(1), received(2), received(3)))
+                .isEqualTo(State.LIVE);
+    }
+
+    @Test
+    void the_default_limit_ends_a_download_that_stands_still() {
+        assertThatThrownBy(() -> await(WaitLimit.DEFAULT, received(1), received(1), received(1)))
+                .hasMessageContaining("timed out");
+    }
+
+    @Test
+    void a_limit_of_the_user_ends_a_download_that_advances() {
+        assertThatThrownBy(() -> await(WaitLimit.total(Duration.ofMinutes(30)), received(1), received(2), received(3)))
+                .hasMessageContaining("timed out");
+    }
+
+    private static SubscriberProgress received(long bytes) {
+        return new SubscriberProgress(State.DOWNLOADING, bytes, 9, 1, 0, null);
+    }
+
+    private static SubscriberProgress copied(long bytes) {
+        return received(0).withStep(new StepProgress(StepProgress.COPYING, bytes, 9, 1));
+    }
+
+    private static State await(WaitLimit limit, SubscriberProgress... states) throws Exception {
+        AtomicInteger turn = new AtomicInteger();
+        SubscriberProgress live = new SubscriberProgress(State.LIVE, 9, 9, 0, 9, null);
+        AgentService agent = StubAgent.of(Map.of(
+                "SubscriptionsService.list",
+                        _ -> List.of(status(turn.get() < states.length ? states[turn.get()] : live)),
+                "SubscriptionsService.awaitChange", _ -> (long) turn.incrementAndGet()));
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+        Output output = Output.of(
+                Surroundings.ofProcess(CommandLineRunner.PROGRAM).with(nowhere, nowhere, null), new GlobalOptions());
+        return new LiveWait(agent.subscriptions(), MODEL, output)
+                .await(limit.start(() -> TimeUnit.MINUTES.toNanos(20L * turn.get())))
+                .getFirst()
+                .progress()
+                .state();
+    }
+
+    private static SubscriptionStatus status(SubscriberProgress progress) {
+        return new SubscriptionStatus(
+                MODEL, false, "anna/model", MODEL.folder(), null, 1L, null, progress, List.of(), List.of());
+    }
+}
