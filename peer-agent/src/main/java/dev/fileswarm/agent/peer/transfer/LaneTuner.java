@@ -21,7 +21,7 @@ final class LaneTuner {
     private static final List<Integer> STEPS = List.of(0, 2, 5, LaneControl.MAX_LANES);
 
     /** Below this rate, neither a processor nor a cloud's limit on a flow is the bottleneck. */
-    private static final double MIN_BYTES_PER_SECOND = 8e6;
+    private static final double MIN_BYTES_PER_SECOND = 85e6 / 8;
 
     private static final long MIN_TRANSFER_BYTES = 16 << 20;
 

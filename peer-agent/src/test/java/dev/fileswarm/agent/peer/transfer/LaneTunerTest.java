@@ -44,7 +44,7 @@ class LaneTunerTest {
 
     @Test
     void aSlowLinkGetsNoTrial() {
-        assertThat(run(300, flows -> flows * 40e6 / 8)).isZero();
+        assertThat(run(300, flows -> flows * 80e6 / 8)).isZero();
     }
 
     @Test
