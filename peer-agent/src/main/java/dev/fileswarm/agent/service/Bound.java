@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import java.util.List;
 
@@ -43,6 +44,7 @@ public record Bound(
     public static final String YOUR_LIMIT = "your-limit";
     public static final String DISK = "disk";
     public static final String PROCESSOR = "processor";
+    public static final String LOCAL_STEP = "local-step";
     public static final String LOSS = "loss";
     public static final String LINK = "link";
     public static final String EVERYBODY_BUSY = "everybody-busy";
@@ -71,6 +73,19 @@ public record Bound(
                 new Bound(YOUR_LIMIT, List.of(), List.of(), null, rate, limit, null, null, null);
             case Finding.Disk(double share) -> share(DISK, List.of(), share, null);
             case Finding.Processor(double share) -> share(PROCESSOR, List.of(), share, null);
+            case Finding.ProcessorShortage(double share, String why) ->
+                new Bound(PROCESSOR, List.of(), List.of(), null, null, null, 100 * share, null, why);
+            case Finding.LocalStep(StepProgress step) ->
+                new Bound(
+                        LOCAL_STEP,
+                        List.of(),
+                        List.of(),
+                        null,
+                        step.bytesPerSecond(),
+                        null,
+                        (double) step.percent(),
+                        null,
+                        step.name());
             case Finding.Loss(PeerName peer, double share, double rtt) -> share(LOSS, List.of(peer), share, rtt);
             case Finding.OneLink(PeerName peer, long rate, double latency) ->
                 new Bound(LINK, names(List.of(peer)), List.of(), null, rate, null, null, latency, null);

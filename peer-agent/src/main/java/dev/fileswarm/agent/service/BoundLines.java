@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** What bounds a download, in a sentence, with what to do where there is something. */
@@ -54,7 +55,11 @@ public final class BoundLines {
                         .and("\" lifts it");
             case Bound.DISK -> Advice.of("this disk: what came waits for it " + percent(bound) + " of the time");
             case Bound.PROCESSOR ->
-                Advice.of("this machine's processor: what came waits for hashing " + percent(bound) + " of the time");
+                Advice.of("this machine's processor: "
+                        + Objects.requireNonNullElse(
+                                bound.why(), "what came waits for hashing " + percent(bound) + " of the time"));
+            case Bound.LOCAL_STEP ->
+                Advice.of("this machine's disk or processor: " + bound.why() + ", " + percent(bound) + " done");
             case Bound.LOSS ->
                 Advice.of("loss: " + percent(bound) + " of what " + names(bound.peers())
                         + " sends is lost on the way (round trip " + millis(bound) + ")");

@@ -16,15 +16,20 @@ public final class Diagnosis {
     /** Hashing and writing run beside receiving, so they bound only where they next to never pause. */
     private static final double MUCH_WAITING = 0.8;
 
+    /** A download with a smaller part in the load waits for its data, and something else keeps the agent busy. */
+    private static final double MIN_OWN_WORK = 0.1;
+
     private static final double MUCH_LOSS = 0.02;
     private static final double SILENCE_SECONDS = 2;
 
     private final Measurements measured;
     private final Line line;
+    private final ProcessorLoad load;
     private final List<SourceMeasurement> useful;
     private final List<Finding> findings = new ArrayList<>();
 
-    private Diagnosis(Measurements measured, Line line) {
+    private Diagnosis(Measurements measured, Line line, ProcessorLoad load) {
+        this.load = load;
         this.measured = measured;
         this.line = line;
         this.useful =
@@ -32,8 +37,8 @@ public final class Diagnosis {
     }
 
     /** At least one finding. */
-    public static List<Finding> of(Measurements measured, Line line) {
-        Diagnosis diagnosis = new Diagnosis(measured, line);
+    public static List<Finding> of(Measurements measured, Line line, ProcessorLoad load) {
+        Diagnosis diagnosis = new Diagnosis(measured, line, load);
         diagnosis.find();
         return List.copyOf(diagnosis.findings);
     }
@@ -92,6 +97,14 @@ public final class Diagnosis {
     }
 
     private void findMachine() {
+        // This comes first, because a writer that has no processor looks like one that waits for the disk.
+        Optional<Finding> shortage = load.shortage();
+        double ownWork =
+                useful.stream().mapToDouble(SourceMeasurement::waitingShare).sum();
+        if (shortage.isPresent() && ownWork > MIN_OWN_WORK * Math.min(1, load.running())) {
+            findings.add(shortage.get());
+            return;
+        }
         double waiting = waitingShare();
         if (waiting < MUCH_WAITING) return;
         findings.add(measured.writingShare() >= 0.5 ? new Finding.Disk(waiting) : new Finding.Processor(waiting));

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.swarm.diagnosis;
 
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.StepProgress;
 import java.util.List;
 
 /** Something that bounds a download, or will. */
@@ -50,6 +51,12 @@ public sealed interface Finding {
 
     /** This processor hashes no more. @param share of the time that what came waits for it */
     record Processor(double share) implements Finding {}
+
+    /** The agent gets less processor time than it could use. @param share of the time */
+    record ProcessorShortage(double share, String why) implements Finding {}
+
+    /** The download works on this machine's files, and receives nothing meanwhile. */
+    record LocalStep(StepProgress step) implements Finding {}
 
     /** Datagrams are lost on the way from the peer that gives the most. @param share of the datagrams */
     record Loss(PeerName peer, double share, double rttSeconds) implements Finding {}

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What agents say of downloads over real links: each bound is made, and then found. */
+@Tag("slow")
 class WhyTest {
     private static final AgentListener NOBODY = event -> {};
 

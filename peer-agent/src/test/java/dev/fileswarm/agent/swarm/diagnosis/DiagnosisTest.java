@@ -7,6 +7,8 @@ import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements.Stage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One case for each thing that may bound a download, and those where several do. */
 class DiagnosisTest {
@@ -62,8 +64,12 @@ class DiagnosisTest {
                 Stage.FETCHING, 2_000_000, List.of(sources), List.of(SEVENTEEN), 1, null, "", "", "", 0, false, null);
     }
 
+    private static List<Finding> find(Measurements measured, Line line) {
+        return Diagnosis.of(measured, line, ProcessorLoad.UNKNOWN);
+    }
+
     private static List<Finding> find(Measurements measured) {
-        return Diagnosis.of(measured, UNLIMITED);
+        return find(measured, UNLIMITED);
     }
 
     @Test
@@ -119,13 +125,13 @@ class DiagnosisTest {
 
     @Test
     void the_limit_bounds_it_when_about_so_much_comes() {
-        assertThat(Diagnosis.of(fetching(full("bob"), full("carol")), new Line(2_000_000, 1_950_000, false)))
+        assertThat(find(fetching(full("bob"), full("carol")), new Line(2_000_000, 1_950_000, false)))
                 .containsExactly(new Finding.YourLimit(2_000_000, 1_950_000));
     }
 
     @Test
     void holders_are_not_called_silent_while_the_limit_lets_nothing_in() {
-        assertThat(Diagnosis.of(fetching(silent("bob", 31)), new Line(16_384, 0, true)))
+        assertThat(find(fetching(silent("bob", 31)), new Line(16_384, 0, true)))
                 .containsExactly(new Finding.YourLimit(16_384, 0));
     }
 
@@ -134,19 +140,18 @@ class DiagnosisTest {
         Measurements heldBack = new Measurements(
                 Stage.FETCHING, 0, List.of(roomy("bob")), List.of(), 0, null, "", "", "", 0, true, null);
 
-        assertThat(Diagnosis.of(heldBack, new Line(16_384, 0, false)))
-                .containsExactly(new Finding.YourLimit(16_384, 0));
+        assertThat(find(heldBack, new Line(16_384, 0, false))).containsExactly(new Finding.YourLimit(16_384, 0));
     }
 
     @Test
     void a_limit_that_other_downloads_use_up_does_not_bound_one_that_has_asked_for_all_it_can() {
-        assertThat(Diagnosis.of(at(Stage.FETCHING, silent("bob", 6)), new Line(2_000_000, 2_000_000, false)))
+        assertThat(find(at(Stage.FETCHING, silent("bob", 6)), new Line(2_000_000, 2_000_000, false)))
                 .containsExactly(new Finding.Silent(List.of(new PeerName("bob")), 6));
     }
 
     @Test
     void the_limit_is_named_while_the_chunks_hashes_come_under_it() {
-        assertThat(Diagnosis.of(at(Stage.WITHOUT_MANIFEST, full("bob")), new Line(16_384, 16_000, false)))
+        assertThat(find(at(Stage.WITHOUT_MANIFEST, full("bob")), new Line(16_384, 16_000, false)))
                 .containsExactly(new Finding.YourLimit(16_384, 16_000), new Finding.NoManifest());
     }
 
@@ -158,7 +163,7 @@ class DiagnosisTest {
 
     @Test
     void a_limit_far_above_what_comes_bounds_nothing() {
-        assertThat(Diagnosis.of(fetching(full("bob"), full("carol")), new Line(20_000_000, 1_950_000, false)))
+        assertThat(find(fetching(full("bob"), full("carol")), new Line(20_000_000, 1_950_000, false)))
                 .containsExactly(new Finding.EverybodyBusy(2, 0, 2_000_000));
     }
 
@@ -173,6 +178,33 @@ class DiagnosisTest {
     @Test
     void the_processor_bounds_it_when_links_wait_and_hashing_takes_the_time() {
         assertThat(find(fetching(waiting("bob", 0.875)))).containsExactly(new Finding.Processor(0.875));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "all cores, 7.5, 0, 0, true",
+        "a quota, 0.2, 0, 0.2, true",
+        "other programs, 0.4, 1.2, 0, true",
+        "spare cores, 3, 0.2, 0, false",
+        "asleep on a busy machine, 0.05, 0.2, 0, false",
+        "asleep in a busy container, 0.05, 0.1, 2, false"
+    })
+    void a_shortage_of_processors_is_not_taken_for_a_slow_disk(
+            String name, double running, double waiting, double quota, boolean isShort) {
+        Measurements slowWrites = new Measurements(
+                Stage.FETCHING, 9, List.of(waiting("bob", 0.9)), List.of(), 0, null, "", "", "", 0.8, false, null);
+
+        assertThat(Diagnosis.of(slowWrites, UNLIMITED, new ProcessorLoad(running, waiting, 8, quota)))
+                .as(name)
+                .singleElement()
+                .isInstanceOf(isShort ? Finding.ProcessorShortage.class : Finding.Disk.class);
+    }
+
+    @Test
+    void a_busy_agent_is_not_the_limit_of_a_download_that_gives_it_little_work() {
+        assertThat(Diagnosis.of(fetching(waiting("bob", 0.01)), UNLIMITED, new ProcessorLoad(2, 0, 2, 0)))
+                .singleElement()
+                .isInstanceOf(Finding.OneLink.class);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.WhyReport;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** Explains the bottlenecks of a download on a terminal. Pipes get {@code BoundLines}, whose text scripts rely on. */
@@ -51,13 +52,19 @@ final class Bottlenecks {
                         .command("limit --down off");
             case Bound.DISK -> Advice.of("the disk is too slow: data waits for it " + percent(bound) + " of the time");
             case Bound.PROCESSOR ->
-                Advice.of("the CPU is too slow: data waits for hashing " + percent(bound) + " of the time");
+                Advice.of("the CPU is too slow: "
+                        + Objects.requireNonNullElse(
+                                bound.why(), "data waits for hashing " + percent(bound) + " of the time"));
+            case Bound.LOCAL_STEP ->
+                Advice.of("this machine is " + bound.why() + " on its own disk: " + percent(bound) + " done, at "
+                        + rate(bound));
             case Bound.LOSS ->
                 Advice.of(percent(bound) + " packet loss from " + String.join(", ", bound.peers()) + " (round trip "
                         + millis(bound) + ")");
             case Bound.LINK ->
                 Advice.of(String.join(", ", bound.peers()) + " is the only source and sends " + rate(bound)
-                        + (bound.seconds() == 0 ? "" : " (latency " + millis(bound) + ")"));
+                        + (bound.seconds() == 0 ? "" : " (latency " + millis(bound) + ")")
+                        + "; the limit is the network or the sender");
             case Bound.EVERYBODY_BUSY -> Advice.of(busy(bound));
             case Bound.SITE_LINE ->
                 Advice.of("the line into site " + bound.why() + ", or the senders beyond it ("

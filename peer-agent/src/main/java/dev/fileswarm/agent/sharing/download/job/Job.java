@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
@@ -39,7 +40,8 @@ final class Job {
             @Nullable String problem,
             @Nullable FetchReport report,
             @Nullable RunningDownload engine,
-            @Nullable String queuedReason) {}
+            @Nullable String queuedReason,
+            @Nullable StepProgress step) {}
 
     private final FetchRequest request;
     private final Origin origin;
@@ -60,6 +62,9 @@ final class Job {
 
     @GuardedBy("this")
     private @Nullable String queuedReason;
+
+    @GuardedBy("this")
+    private @Nullable StepProgress step;
 
     private volatile boolean hasData;
 
@@ -123,7 +128,7 @@ final class Job {
     }
 
     synchronized Snapshot snapshot() {
-        return new Snapshot(request, state, problem, report, engine, queuedReason);
+        return new Snapshot(request, state, problem, report, engine, queuedReason, step);
     }
 
     synchronized JobRecord toRecord() {
@@ -174,6 +179,11 @@ final class Job {
         if (reason != null) engine = null;
     }
 
+    /** Records the local work that is under way; null for none. */
+    synchronized void setStep(@Nullable StepProgress next) {
+        step = next;
+    }
+
     synchronized void pause() throws AgentException {
         switch (state) {
             case RUNNING -> command(JobState.SUSPENDED, RunningDownload::pause);
@@ -212,6 +222,7 @@ final class Job {
         moveTo(stateAfter(outcome));
         engine = null;
         queuedReason = null;
+        step = null;
         if (outcome instanceof JobOutcome.Completed completed)
             report = completed.result().report();
         if (outcome instanceof JobOutcome.Failed failed) problem = failed.problem();

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.job;
 
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.peer.transfer.DownLine;
@@ -19,6 +20,7 @@ import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.sharing.download.targets.JobTargets;
 import dev.fileswarm.agent.sharing.download.targets.Patience;
 import dev.fileswarm.agent.swarm.diagnosis.Line;
+import dev.fileswarm.agent.swarm.diagnosis.ProcessorLoad;
 import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import java.io.IOException;
@@ -54,6 +56,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     private final FormerFiles formerFiles;
     private final JobRecovery recovery;
     private final DownLine line;
+    private final ProcessorMeter processors = new ProcessorMeter();
     private final Supplier<List<Share>> seededFiles;
     private final Consumer<String> notices;
     private volatile boolean keepsSeeding;
@@ -148,6 +151,12 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         targets.unfinished().awaited(job.request());
         listener.on(new AgentEvent.Note(job.request().fileName() + " is already being downloaded; waiting for it"));
         while (!job.awaitWorkerExit(PROGRESS_INTERVAL)) {
+            StepProgress step = job.snapshot().step();
+            if (step != null && step.bytesTotal() > 0) {
+                listener.on(new AgentEvent.Hashing(
+                        job.request().fileName(), step.bytesDone(), step.bytesTotal(), step.name()));
+                continue;
+            }
             RunningDownload engine = job.snapshot().engine();
             String queued = job.snapshot().queuedReason();
             if (engine == null) {
@@ -244,11 +253,14 @@ public final class JobManager implements DownloadsService, AutoCloseable {
 
     @Override
     public List<WhyReport> why(List<String> names) throws AgentException, InterruptedException {
+        List<Job> jobs =
+                select(names, _ -> true).stream().sorted(JobReports.BY_NAME).toList();
+        boolean isAnyRunning = jobs.stream().anyMatch(job -> job.state() == JobState.RUNNING);
+        ProcessorLoad load = isAnyRunning ? processors.measure() : ProcessorLoad.UNKNOWN;
         Line total = new Line(line.limitBytesPerSecond(), line.bytesPerSecond(), line.isOverdrawn());
         List<WhyReport> reports = new ArrayList<>();
-        for (Job job :
-                select(names, _ -> true).stream().sorted(JobReports.BY_NAME).toList()) {
-            reports.add(WhyReport.of(status(job), JobReports.findings(job.snapshot(), total)));
+        for (Job job : jobs) {
+            reports.add(WhyReport.of(status(job), JobReports.findings(job.snapshot(), total, load)));
         }
         return reports;
     }

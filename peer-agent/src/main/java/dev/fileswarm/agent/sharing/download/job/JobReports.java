@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.job;
 
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.sharing.download.targets.FetchReporter;
@@ -7,12 +8,14 @@ import dev.fileswarm.agent.swarm.diagnosis.Diagnosis;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.agent.swarm.diagnosis.Line;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements;
+import dev.fileswarm.agent.swarm.diagnosis.ProcessorLoad;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,9 @@ final class JobReports {
     /** @param bytesOnDisk reads how much of an unfinished job is on disk; called only if no engine tells that */
     static DownloadStatus status(Job.Snapshot job, LongSupplier bytesOnDisk) {
         RunningDownload engine = job.engine();
+        StepProgress step = job.step();
+        if (step != null && step.bytesTotal() > 0)
+            return idleStatus(job, bytesOnDisk, step.name() + ", " + step.percent() + "%");
         if (engine == null) return idleStatus(job, bytesOnDisk, job.queuedReason());
         AgentEvent.Progress progress = FetchReporter.event(engine.progress());
         boolean isFetchingIndex = !engine.content().equals(job.request().contentId());
@@ -70,10 +76,16 @@ final class JobReports {
      *
      * @param total the traffic of all downloads of the agent
      */
-    static List<Finding> findings(Job.Snapshot job, Line total) throws InterruptedException {
+    static List<Finding> findings(Job.Snapshot job, Line total, ProcessorLoad load) throws InterruptedException {
+        StepProgress step = job.step();
+        if (step != null) {
+            if (step.name().equals(StepProgress.SYNCING)) return List.of(new Finding.Naming());
+            return Stream.concat(Stream.<Finding>of(new Finding.LocalStep(step)), load.shortage().stream())
+                    .toList();
+        }
         RunningDownload engine = job.engine();
         Optional<Measurements> measurements = engine == null ? Optional.empty() : engine.measure();
-        return measurements.isPresent() ? Diagnosis.of(measurements.get(), total) : List.of(idleFinding(job));
+        return measurements.isPresent() ? Diagnosis.of(measurements.get(), total, load) : List.of(idleFinding(job));
     }
 
     /** The finding for a job that has no engine to measure. */

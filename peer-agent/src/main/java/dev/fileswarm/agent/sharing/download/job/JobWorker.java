@@ -1,10 +1,12 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.StepMeter;
 import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.sharing.download.targets.JobControl;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
@@ -37,7 +39,12 @@ final class JobWorker implements JobControl {
     FetchReport run(AgentListener listener) throws AgentException, IOException, InterruptedException {
         JobOutcome outcome = new JobOutcome.Interrupted();
         try {
-            JobResult result = download(listener);
+            StepMeter steps = new StepMeter(System::nanoTime);
+            JobResult result = download(event -> {
+                if (event instanceof AgentEvent.Hashing || event instanceof AgentEvent.Progress)
+                    job.setStep(steps.follow(event));
+                listener.on(event);
+            });
             outcome = new JobOutcome.Completed(result);
             return result.report();
         } catch (AgentException | IOException | RuntimeException | Error e) {
@@ -112,6 +119,7 @@ final class JobWorker implements JobControl {
 
     @Override
     public void engineStarted(RunningDownload engine) {
+        job.setStep(null);
         job.attach(engine);
         if (engine.content().equals(job.request().contentId())) onEngineStart.run(); // not for the index of a tree
     }

@@ -61,7 +61,12 @@ const EXPLANATIONS = {
   processor: (bound) => ({
     tone: 'warning',
     title: 'This processor is the bottleneck',
-    text: `Data waits for hashing ${Math.round(bound.percent)}% of the time.`,
+    text: bound.why ? `At present, ${bound.why}.` : `Data waits for hashing ${Math.round(bound.percent)}% of the time.`,
+  }),
+  'local-step': (bound) => ({
+    tone: 'info',
+    title: 'Working on local files',
+    text: `This machine is ${bound.why}: ${Math.round(bound.percent)}% done.`,
   }),
   loss: (bound) => ({
     tone: 'warning',
