@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class SnapshotWriter implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(SnapshotWriter.class);
 
+    /** Writes of a whole window took twice the kernel time on ext4 in a virtual machine. */
+    private static final int WRITE_BYTES = 64 << 10;
+
     private final Source source;
     private final SnapshotTarget target;
     private final FileIdentityTable identities;
@@ -99,7 +102,13 @@ final class SnapshotWriter implements Closeable {
 
         void write(ByteBuffer bytes, long offset) throws IOException {
             int lengthBytes = bytes.remaining();
-            file.write(bytes, offset);
+            // The kernel admits one writer to a file, and the others would spin on its lock.
+            synchronized (this) {
+                for (int at = 0; at < lengthBytes; at += WRITE_BYTES) {
+                    file.write(
+                            bytes.slice(bytes.position() + at, Math.min(WRITE_BYTES, lengthBytes - at)), offset + at);
+                }
+            }
             writeback.written(path, offset, lengthBytes);
         }
 
