@@ -44,6 +44,7 @@
         <directory-watcher.version>0.19.1</directory-watcher.version>
         <commons-compress.version>1.28.0</commons-compress.version>
         <zstd-jni.version>1.5.7-28</zstd-jni.version>
+        <aws-sdk.version>2.59.7</aws-sdk.version>
         <preact.version>10.26.4</preact.version>
         <htm.version>3.1.1</htm.version>
         <axe-core.version>4.11.1</axe-core.version>
@@ -196,6 +197,41 @@
                 <version>${zstd-jni.version}</version>
             </dependency>
             <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>s3</artifactId>
+                <version>${aws-sdk.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>apache5-client</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>netty-nio-client</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>sts</artifactId>
+                <version>${aws-sdk.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>apache5-client</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>netty-nio-client</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>url-connection-client</artifactId>
+                <version>${aws-sdk.version}</version>
+            </dependency>
+            <dependency>
                 <groupId>io.nayuki</groupId>
                 <artifactId>qrcodegen</artifactId>
                 <version>${qrcodegen.version}</version>
@@ -263,6 +299,7 @@
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <environmentVariables>
                             <LC_ALL>${test.locale}</LC_ALL>
+                            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
                         </environmentVariables>
                         <systemPropertyVariables>
                             <fileswarm.test.long>${test.long}</fileswarm.test.long>
@@ -282,6 +319,7 @@
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <environmentVariables>
                             <LC_ALL>${test.locale}</LC_ALL>
+                            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
                         </environmentVariables>
                     </configuration>
                 </plugin>
@@ -358,7 +396,8 @@
                     <artifactId>license-maven-plugin</artifactId>
                     <version>${license-maven-plugin.version}</version>
                     <configuration>
-                        <excludedScopes>test,provided</excludedScopes>
+                        <excludedScopes>test</excludedScopes>
+                        <excludedGroups>com.google.errorprone</excludedGroups>
                         <outputDirectory>${project.build.directory}</outputDirectory>
                         <force>true</force>
                     </configuration>

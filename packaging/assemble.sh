@@ -24,6 +24,7 @@ assemble_portable() {
     cp -R "$root/packaging/bin" "$lib" "$1/"
     cp -R "$root/packaging/systemd" "$1/lib/"
     copy_program "$agent_jar" "$1/lib/agent"
+    cp -R "${agent_jar%/*}/aws-sdk" "$1/lib/agent/"
     copy_program "$unpacked_tracker_jar" "$1/lib/tracker"
     write_properties "$1" noarch
     add_help "$1"

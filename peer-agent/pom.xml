@@ -69,6 +69,23 @@
             <groupId>io.prometheus</groupId>
             <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         </dependency>
+        <!-- "provided" keeps the SDK off the class path. SdkLoader finds it in aws-sdk/. -->
+        <dependency>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>s3</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <!-- The SDK assumes roles with these two. -->
+        <dependency>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>sts</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>url-connection-client</artifactId>
+            <scope>provided</scope>
+        </dependency>
         <dependency>
             <groupId>io.nayuki</groupId>
             <artifactId>qrcodegen</artifactId>
@@ -181,6 +198,21 @@
                     <execution>
                         <id>web-libraries</id>
                         <phase>generate-resources</phase>
+                    </execution>
+                    <execution>
+                        <id>aws-sdk</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>copy-dependencies</goal>
+                        </goals>
+                        <configuration>
+                            <includeScope>provided</includeScope>
+                            <excludeGroupIds>com.google.errorprone</excludeGroupIds>
+                            <!-- So that another version replaces the jars. -->
+                            <stripVersion>true</stripVersion>
+                            <overWriteReleases>true</overWriteReleases>
+                            <outputDirectory>${project.build.directory}/aws-sdk</outputDirectory>
+                        </configuration>
                     </execution>
                     <execution>
                         <id>libraries</id>

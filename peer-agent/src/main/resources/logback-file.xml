@@ -17,6 +17,8 @@
         </encoder>
     </appender>
     <logger name="dev.fileswarm" level="${fileswarm.log.level:-INFO}"/>
+    <!-- The AWS SDK may quote credentials. -->
+    <logger name="software.amazon" level="OFF"/>
     <root level="WARN">
         <appender-ref ref="FILE"/>
     </root>

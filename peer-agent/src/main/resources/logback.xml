@@ -10,6 +10,8 @@
         <encoder class="dev.fileswarm.agent.cli.output.LogLines"/>
     </appender>
     <logger name="dev.fileswarm" level="${fileswarm.log.level:-WARN}"/>
+    <!-- The AWS SDK may quote credentials. -->
+    <logger name="software.amazon" level="OFF"/>
     <root level="WARN">
         <appender-ref ref="STDERR"/>
     </root>

@@ -91,10 +91,21 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheClientsOfTrackerAndHubKnowOkHttp() {
+    void onlyTheS3ClientKnowsTheAwsSdk() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + ".tracker..", ROOT + ".gateway.hub..")
+                .resideOutsideOfPackage(ROOT + ".sharing.s3.sdk")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("software.amazon..", ROOT + ".sharing.s3.sdk"))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheHttpClientsKnowOkHttp() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(
+                        ROOT + ".tracker..", ROOT + ".gateway.hub..", ROOT + ".sharing.http..", ROOT + ".sharing.s3..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("okhttp3..", "okio.."))
                 .check(CLASSES);

@@ -55,6 +55,19 @@ public enum ErrorCode {
     HUB_UNAVAILABLE("hub-unavailable", Kind.FAILED),
     HUB_INVALID_ANSWER("hub-invalid-answer", Kind.FAILED),
 
+    BAD_BUCKET_SETTING("bad-bucket-setting", Kind.USAGE),
+    BUCKET_CREDENTIALS("bucket-credentials", Kind.NOT_ALLOWED),
+    BUCKET_DENIED("bucket-denied", Kind.NOT_ALLOWED),
+    BUCKET_NOT_FOUND("bucket-not-found", Kind.NOT_FOUND),
+    /** The store is unreachable, fails or throttles, which may pass. */
+    BUCKET_UNAVAILABLE("bucket-unavailable", Kind.FAILED),
+    BUCKET_UNSUPPORTED("bucket-unsupported", Kind.FAILED),
+    /** Another agent has the lease of the prefix. */
+    BUCKET_IN_USE("bucket-in-use", Kind.FAILED),
+    OBJECT_NOT_FOUND("object-not-found", Kind.NOT_FOUND),
+    OBJECT_CHANGED("object-changed", Kind.FAILED),
+    OBJECT_DAMAGED("object-damaged", Kind.INTEGRITY),
+
     SUBSCRIPTION_NOT_FOUND("subscription-not-found", Kind.NOT_FOUND),
     SUBSCRIPTION_CONFLICT("subscription-conflict", Kind.FAILED),
     ROLLOUTS_UNSUPPORTED("rollouts-unsupported", Kind.NOT_FOUND),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.TagPattern;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A machine's standing order to keep a folder at the version that a tag points to.
  *
  * @param reference a {@link TagPattern}
- * @param folder an absolute path
+ * @param folder an absolute path, or for an archive a {@link BucketPath}
  * @param keep how many versions stay on disk, the current one included
  * @param maxBytes the size of the largest version that is accepted; null for no limit
  * @param onUpdate the shell command that runs after a switch; null for none
@@ -45,8 +46,14 @@ public record Subscription(
         reference = TagPattern.parse(reference) + (archive && reference.endsWith(":latest") ? ":latest" : "");
         if (archive && onUpdate != null)
             throw new IllegalArgumentException("an archive uses no version, so it cannot have a hook");
-        if (!Path.of(folder).isAbsolute()) throw new IllegalArgumentException("the folder must be an absolute path");
-        folder = Path.of(folder).normalize().toString();
+        if (BucketPath.isMeant(folder)) {
+            if (!archive) throw new IllegalArgumentException("only an archive can be in a bucket");
+            folder = BucketPath.parse(folder).toString();
+        } else {
+            if (!Path.of(folder).isAbsolute())
+                throw new IllegalArgumentException("the folder must be an absolute path");
+            folder = Path.of(folder).normalize().toString();
+        }
         if (keep < 1) throw new IllegalArgumentException("at least 1 version must be kept");
         if (hookTimeoutSeconds < 1) throw new IllegalArgumentException("the hook's timeout must be at least 1 second");
         if (onUpdate != null && onUpdate.isBlank()) throw new IllegalArgumentException("the hook's command is empty");
@@ -80,7 +87,21 @@ public record Subscription(
                 : Optional.of(pattern().tag());
     }
 
+    /** Empty for a subscription in a folder. */
+    public Optional<BucketPath> bucket() {
+        return BucketPath.isMeant(folder) ? Optional.of(BucketPath.parse(folder)) : Optional.empty();
+    }
+
+    /** The folder or the prefix of one of the covered artifacts. */
+    public String locationOf(ArtifactName name) {
+        return bucket().isPresent()
+                ? folder + "/" + pattern().owner().lowerCase() + "/" + name
+                : folderOf(name).toString();
+    }
+
+    /** Not for an archive in a bucket. */
     public Path folderPath() {
+        if (bucket().isPresent()) throw new IllegalStateException(folder + " is no folder");
         return Path.of(folder);
     }
 
@@ -93,10 +114,9 @@ public record Subscription(
     public boolean conflictsWith(Subscription other) {
         boolean followsSame =
                 archive ? pattern().hasArtifactsOf(other.pattern()) : pattern().equals(other.pattern());
-        return (archive == other.archive && followsSame)
-                || folder.equals(other.folder)
-                || fillsFolderOf(other)
-                || other.fillsFolderOf(this);
+        if (archive == other.archive && followsSame) return true;
+        if (bucket().isPresent() || other.bucket().isPresent()) return false; // each artifact has its own prefix
+        return folder.equals(other.folder) || fillsFolderOf(other) || other.fillsFolderOf(this);
     }
 
     /** Whether this is a wildcard that would put another tag of the other's artifact into the other's folder. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param readyVersion the last good version, if the machine is ready with it until its turn in the rollout; otherwise null
  * @param leftovers old versions that retention has not removed
  * @param hidden stored subscriptions that are not followed, because this one conflicts with them
+ * @param archivedVersions what an archive has whole, newest first
  */
 @NullMarked
 public record SubscriptionStatus(
@@ -27,7 +28,8 @@ public record SubscriptionStatus(
         @Nullable Long readyVersion,
         SubscriberProgress progress,
         List<Leftover> leftovers,
-        List<Subscription> hidden) {
+        List<Subscription> hidden,
+        List<Long> archivedVersions) {
 
     /**
      * The folder of a version beyond those that the subscription keeps.
@@ -37,9 +39,10 @@ public record SubscriptionStatus(
      */
     public record Leftover(String folder, long bytes, boolean inUse, String reason) {}
 
-    /** An agent of an earlier release sends neither list. */
+    /** An agent of an earlier release sends none of the lists. */
     public SubscriptionStatus {
         leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
         hidden = hidden == null ? List.of() : List.copyOf(hidden);
+        archivedVersions = archivedVersions == null ? List.of() : List.copyOf(archivedVersions);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.base.model.BucketPath;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -19,6 +20,9 @@ public interface SubscriptionsService {
      * @param referenceOrFolder its pattern, or the absolute path of its folder
      */
     Subscription unsubscribe(String referenceOrFolder) throws AgentException, IOException, InterruptedException;
+
+    /** Tries the prefix of an archive with the agent's credentials, and fails unless it can be read. */
+    BucketAccess checkBucket(BucketPath prefix) throws AgentException, IOException, InterruptedException;
 
     /** Returns an entry for each artifact, and at least one for each subscription. */
     List<SubscriptionStatus> list() throws AgentException, IOException;

@@ -5,7 +5,9 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.PeerName;
+import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
@@ -21,7 +23,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * The bodies of requests and answers. Fields that this version does not know are passed over, and a number or a truth that is
  * left out is 0 or false.
  */
-final class Json {
+public final class Json {
     private static final int MAX_DEPTH = 16;
 
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
@@ -35,6 +37,20 @@ final class Json {
             .build();
 
     private Json() {}
+
+    /** For a record that is stored in the form in which the tracker sends it. */
+    public static String text(Object value) {
+        return MAPPER.writeValueAsString(value);
+    }
+
+    /** The inverse of {@link #text}; empty if the text is not such a value. */
+    public static <T> Optional<T> parse(String text, Class<T> type) {
+        try {
+            return Optional.ofNullable(MAPPER.readValue(text, type));
+        } catch (JacksonException e) {
+            return Optional.empty();
+        }
+    }
 
     static byte[] write(Object body) {
         return MAPPER.writeValueAsBytes(body);

@@ -45,6 +45,7 @@ import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.Grants;
 import dev.fileswarm.agent.sharing.artifact.WriterKey;
+import dev.fileswarm.agent.sharing.bucket.Transit;
 import dev.fileswarm.agent.sharing.connectivity.Connectivity;
 import dev.fileswarm.agent.sharing.download.job.JobManager;
 import dev.fileswarm.agent.sharing.download.targets.Meetings;
@@ -162,6 +163,7 @@ public final class Agent implements AgentService, AutoCloseable {
             Path store = settings.storeFolder();
             SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, told));
             this.held = new HeldContent(catalogue, library, sharedFiles, shares, sharedTrees);
+            new Transit(store, library).restore();
             held.restore();
             told.useNames(content -> sharedTrees.nameOf(content).orElseGet(() -> names.of(content)));
             this.leftOffers = opened.add(new LeftOffers(catalogue, held::countPublished));

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,7 @@ public record AgentSettings(
         Limits limits,
         Compression compression,
         List<Subscription> subscriptions,
+        BucketSettings buckets,
         String software) {
     /** Held by the one process that is the agent of this home. */
     Path lockFile() {

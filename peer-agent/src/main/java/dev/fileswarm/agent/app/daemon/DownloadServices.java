@@ -8,6 +8,7 @@ import dev.fileswarm.agent.peer.transport.Traffic;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ShrinkGuard;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.bucket.Buckets;
 import dev.fileswarm.agent.sharing.connectivity.Connectivity;
 import dev.fileswarm.agent.sharing.download.job.JobManager;
 import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
@@ -89,7 +90,9 @@ record DownloadServices(
         JobManager jobs = opened.add(
                 new JobManager(storage.catalogue(), targets, formerFiles, line, storage.shares()::seeded, log::say));
 
-        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder, network.announcer());
+        Buckets buckets = opened.add(
+                new Buckets(settings.buckets(), settings.storeFolder(), storage.library(), artifacts, settings.name()));
+        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder, network.announcer(), buckets);
         Subscriptions subscriptions = opened.add(new Subscriptions(
                 settings.home(), settings.subscriptions(), network.tracker(), artifacts, access, log::say));
         network.people().forwardEventsTo(event -> {

@@ -15,10 +15,12 @@ import dev.fileswarm.agent.cli.home.PortRange;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Program;
+import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.tracker.Lease;
@@ -94,7 +96,18 @@ public final class OwnAgent {
                 limits.orConfigured(config),
                 config.choice("compression", Compression.class).orElse(Compression.AUTO),
                 ConfiguredSubscriptions.read(config, invocation.surroundings().userHome()),
+                new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
                 "fileswarm " + Program.version());
+    }
+
+    private static long bucketCacheBytes(Config config) {
+        String key = "bucket-cache-size";
+        long bytes = config.text(key)
+                .map(text -> Sizes.parse(text, config.locate(key)))
+                .orElse(BucketSettings.DEFAULT_CACHE_BYTES);
+        if (bytes < BucketSettings.MIN_CACHE_BYTES)
+            throw config.invalid(key, "it must be at least " + Sizes.of(BucketSettings.MIN_CACHE_BYTES));
+        return bytes;
     }
 
     /** Opens the agent to other commands of the home and to the browser. */

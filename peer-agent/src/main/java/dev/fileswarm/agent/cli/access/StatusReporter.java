@@ -81,7 +81,9 @@ public final class StatusReporter implements AutoCloseable {
         try {
             if (!isSupported && !tracker.supports(TrackerFeature.MEMBERS)) return false;
             List<Path> folders = new ArrayList<>(List.of(store));
-            agent.subscriptions().list().forEach(subscription -> folders.add(Path.of(subscription.folder())));
+            agent.subscriptions().list().stream()
+                    .filter(status -> status.subscription().bucket().isEmpty())
+                    .forEach(subscription -> folders.add(Path.of(subscription.folder())));
             new MemberClient(tracker)
                     .report(self, new MemberClient.Status(config.get().site().orElse(null), freeBytes(folders)));
             return true;

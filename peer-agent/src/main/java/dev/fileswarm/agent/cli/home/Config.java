@@ -57,6 +57,7 @@ public final class Config {
             "port-range",
             "proxy",
             "compression",
+            "bucket-cache-size",
             ConfiguredSubscriptions.KEY));
 
     /** What a fresh identity takes over from the shared home. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.home;
 
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.cli.values.Sizes;
@@ -57,7 +58,9 @@ public final class ConfiguredSubscriptions {
         table.keySet().forEach(ConfiguredSubscriptions::requireKnown);
         return new Subscription(
                 required("artifact"),
-                Tilde.expand(Path.of(required("into")), userHome).toString(),
+                BucketPath.isMeant(required("into"))
+                        ? required("into")
+                        : Tilde.expand(Path.of(required("into")), userHome).toString(),
                 text("keep").map(ConfiguredSubscriptions::count).orElse(Subscription.DEFAULT_KEEP),
                 text("max-size").map(size -> Sizes.parse(size, "max-size")).orElse(null),
                 text("on-update").orElse(null),

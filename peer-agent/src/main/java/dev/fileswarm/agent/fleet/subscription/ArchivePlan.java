@@ -6,7 +6,9 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.tracker.TagHistory;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +24,15 @@ import java.util.TreeSet;
  *
  * @param required the numbers of the tagged versions and the rollback targets
  * @param available the verified versions that the archive holds or can get, in the order of their download
+ * @param surplus the other verified versions that it holds
+ * @param waysBack the rollback targets of each tag
  */
-record ArchivePlan(Set<Long> required, List<ArtifactVersion> available, int keep) {
+record ArchivePlan(
+        Set<Long> required,
+        List<ArtifactVersion> available,
+        List<ArtifactVersion> surplus,
+        Map<Reference, List<Long>> waysBack,
+        int keep) {
     /** Asks the tracker for the tags' histories, so that a version which was superseded before the archive heard of it is found too. */
     static ArchivePlan of(
             Map<Reference, Goal> tags, Set<Long> held, Subscription subscription, FolderWorker.Context context)
@@ -34,10 +43,12 @@ record ArchivePlan(Set<Long> required, List<ArtifactVersion> available, int keep
                 .forEach(goal -> available.put(goal.version().number(), goal.version()));
         Set<Long> required = new HashSet<>(available.keySet());
         NavigableSet<Long> others = new TreeSet<>(held);
+        Map<Reference, List<Long>> waysBack = new HashMap<>();
         for (Reference tag : tags.keySet()) {
             TagHistory history = context.rollouts()
                     .history(Objects.requireNonNull(tag.owner()), tag.name(), (Reference.Tag) tag.selector());
             required.addAll(history.waysBack());
+            waysBack.put(tag, history.waysBack());
             history.moves().forEach(move -> others.add(move.version()));
         }
         Reference artifact = tags.keySet().iterator().next();
@@ -48,14 +59,19 @@ record ArchivePlan(Set<Long> required, List<ArtifactVersion> available, int keep
 
         int keep = subscription.keep();
         int more = 0;
+        List<ArtifactVersion> surplus = new ArrayList<>();
         for (long number : others.descendingSet()) {
-            if (available.containsKey(number) || (more >= keep && !required.contains(number))) continue;
+            if (available.containsKey(number)) continue;
+            if (more >= keep && !required.contains(number)) {
+                if (held.contains(number)) find(artifact, number, context).ifPresent(surplus::add);
+                continue;
+            }
             Optional<ArtifactVersion> found = find(artifact, number, context)
                     .filter(version -> held.contains(number) || !Objects.equals(version.completeCopies(), 0));
             found.ifPresent(version -> available.put(number, version));
             if (found.isPresent() && !required.contains(number)) more++;
         }
-        return new ArchivePlan(required, List.copyOf(available.values()), keep);
+        return new ArchivePlan(required, List.copyOf(available.values()), surplus, waysBack, keep);
     }
 
     /** Empty for a version that has been removed, or fails verification. */

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Assignment;
+import dev.fileswarm.agent.tracker.SignedTag;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The tags of an {@link Archiver} and the state of each of its versions, shared between its thread and the others. Thread-safe. */
 final class ArchiveStatus {
@@ -30,9 +32,17 @@ final class ArchiveStatus {
     @GuardedBy("this")
     private final Map<Long, SubscriberProgress> results = new HashMap<>();
 
+    @GuardedBy("this")
+    private Map<Reference, SignedTag> moves = Map.of();
+
+    @GuardedBy("this")
+    private @Nullable String remark;
+
     /** Returns whether a tag has changed. Failed versions then get another try. */
-    synchronized boolean assign(Map<Reference, Goal> nextTags, Map<Assignment, Advice> nextRefused) {
+    synchronized boolean assign(
+            Map<Reference, Goal> nextTags, Map<Reference, SignedTag> nextMoves, Map<Assignment, Advice> nextRefused) {
         refused = Map.copyOf(nextRefused);
+        moves = Map.copyOf(nextMoves);
         if (tags.equals(nextTags)) return false;
         tags = Map.copyOf(nextTags);
         results.replaceAll((_, result) -> result.state() == State.FAILED ? QUEUED : result);
@@ -41,6 +51,28 @@ final class ArchiveStatus {
 
     synchronized Map<Reference, Goal> tags() {
         return tags;
+    }
+
+    synchronized Map<Reference, SignedTag> moves() {
+        return moves;
+    }
+
+    /** Sets the reason that is shown while all versions are archived. */
+    synchronized void showRemark(@Nullable String text) {
+        remark = text;
+    }
+
+    /** Stops showing a version as archived. */
+    synchronized void retract(long number) {
+        results.computeIfPresent(number, (_, known) -> known.state() == State.ARCHIVED ? QUEUED : known);
+    }
+
+    synchronized List<Long> archivedVersions() {
+        return results.entrySet().stream()
+                .filter(result -> result.getValue().state() == State.ARCHIVED)
+                .map(Map.Entry::getKey)
+                .sorted(Comparator.reverseOrder())
+                .toList();
     }
 
     synchronized boolean hasRefusal() {
@@ -77,6 +109,7 @@ final class ArchiveStatus {
                 .min(Comparator.comparingInt((SubscriberProgress progress) -> BY_URGENCY.indexOf(progress.state()))
                         .thenComparing(progress -> progress.reason() == null))
                 .orElse(QUEUED);
+        if (worst.state() == State.ARCHIVED) worst = new SubscriberProgress(State.ARCHIVED, 0, 0, 0, 0, remark);
         Goal newest = tags.values().stream()
                 .max(Comparator.comparingLong(goal -> goal.version().number()))
                 .orElse(null);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
@@ -59,7 +61,9 @@ abstract sealed class FolderWorker permits Follower, Archiver {
         this.subscription = subscription;
         this.reference = subscription.pattern().of(name);
         this.artifact = reference.owner() + "/" + name;
-        this.path = subscription.folderOf(name);
+        this.path = subscription.bucket().isPresent()
+                ? context.trees().buckets().transit().folderOf(reference)
+                : subscription.folderOf(name);
         this.context = context;
         this.status = new FollowerStatus(context.onChange());
         this.contents = new ContentCheck(status);
@@ -71,9 +75,11 @@ abstract sealed class FolderWorker permits Follower, Archiver {
      * @param isRetry whether a failure that the folder has recorded is forgotten
      */
     static FolderWorker start(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
-        FolderWorker worker = subscription.archive()
-                ? new Archiver(subscription, name, context)
-                : new Follower(subscription, name, context, isRetry);
+        Optional<BucketPath> bucket = subscription.bucket();
+        FolderWorker worker;
+        if (bucket.isPresent()) worker = new BucketArchiver(subscription, name, context, bucket.get());
+        else if (subscription.archive()) worker = new FolderArchiver(subscription, name, context);
+        else worker = new Follower(subscription, name, context, isRetry);
         worker.thread = Thread.ofVirtual().name("follow " + worker.reference).start(() -> {
             try {
                 worker.run();
@@ -111,6 +117,10 @@ abstract sealed class FolderWorker permits Follower, Archiver {
 
     FollowerStatus status() {
         return status;
+    }
+
+    void interrupt() {
+        Objects.requireNonNull(thread).interrupt();
     }
 
     /** Waits for the end after {@link FollowerStatus#stop}. A hook that was cut short runs again at the next start. */

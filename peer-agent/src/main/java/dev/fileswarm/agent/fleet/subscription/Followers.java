@@ -131,6 +131,7 @@ final class Followers {
     static List<ArtifactName> knownArtifacts(Subscription subscription) {
         ArtifactName name = subscription.pattern().name();
         if (name != null) return List.of(name);
+        if (subscription.bucket().isPresent()) return List.of();
         try (Stream<Path> children = Files.list(subscription.folderPath())) {
             return children.sorted()
                     .flatMap(child -> artifactIn(child, subscription).stream())

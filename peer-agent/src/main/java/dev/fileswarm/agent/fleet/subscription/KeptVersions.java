@@ -92,7 +92,7 @@ final class KeptVersions {
 
     private Changes stage(ArtifactVersion wanted, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
-        requireAllowedSize(wanted);
+        requireAllowedSize(subscription, wanted);
         Optional<Version> known = known(wanted);
         Version version = known.isPresent() ? known.get() : add(wanted, downloader);
         Changes left = complete(wanted, version, /* isLive= */ false, downloader);
@@ -216,7 +216,7 @@ final class KeptVersions {
         lastSealed = version.number();
     }
 
-    private void requireAllowedSize(ArtifactVersion wanted) throws AgentException {
+    static void requireAllowedSize(Subscription subscription, ArtifactVersion wanted) throws AgentException {
         Long maxBytes = subscription.maxBytes();
         if (maxBytes == null || wanted.size() <= maxBytes) return;
         throw new AgentException(

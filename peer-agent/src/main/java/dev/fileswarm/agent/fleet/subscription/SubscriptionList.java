@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PrivateFiles;
@@ -15,8 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -88,6 +93,13 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 .toList();
     }
 
+    /** The prefixes of the archives that are in buckets. */
+    public Set<BucketPath> buckets() {
+        return all().stream()
+                .flatMap(one -> one.bucket().stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
     private boolean isHidden(Subscription own) {
         return configured.stream().anyMatch(own::conflictsWith);
     }
@@ -143,7 +155,10 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     private List<Subscription> matching(String word) {
         try {
             if (word.startsWith("/"))
-                return where(other -> other.folderPath().equals(Path.of(word).normalize()));
+                return where(
+                        other -> other.folder().equals(Path.of(word).normalize().toString()));
+            if (BucketPath.isMeant(word))
+                return where(other -> other.bucket().equals(Optional.of(BucketPath.parse(word))));
             TagPattern pattern = TagPattern.parse(word);
             List<Subscription> exact = where(other -> other.pattern().equals(pattern));
             return exact.isEmpty() && !word.contains(":")
@@ -168,7 +183,8 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         for (Subscription subscription : all()) {
             List<ArtifactName> names = Followers.knownArtifacts(subscription);
             if (names.isEmpty()) statuses.add(emptyStatus(subscription, idle));
-            for (ArtifactName name : names) statuses.add(status(subscription, name, null, null, idle, List.of()));
+            for (ArtifactName name : names)
+                statuses.add(status(subscription, name, null, null, idle, List.of(), List.of()));
         }
         return statuses;
     }
@@ -179,19 +195,24 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
             @Nullable Long wanted,
             @Nullable Long ready,
             SubscriberProgress progress,
-            List<SubscriptionStatus.Leftover> leftovers) {
-        Path folder = subscription.folderOf(name);
+            List<SubscriptionStatus.Leftover> leftovers,
+            List<Long> archivedVersions) {
+
         return new SubscriptionStatus(
                 subscription,
                 configured.contains(subscription),
                 subscription.pattern().of(name).toString(),
-                folder.toString(),
-                SubscribedFolder.linkedVersion(folder).orElse(null),
+                subscription.locationOf(name),
+                subscription.bucket().isPresent()
+                        ? null
+                        : SubscribedFolder.linkedVersion(subscription.folderOf(name))
+                                .orElse(null),
                 wanted,
                 ready,
                 progress,
                 leftovers,
-                hiddenBy(subscription));
+                hiddenBy(subscription),
+                archivedVersions);
     }
 
     /** The status of a wildcard that covers nothing yet. */
@@ -206,6 +227,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 null,
                 progress,
                 List.of(),
-                hiddenBy(subscription));
+                hiddenBy(subscription),
+                List.of());
     }
 }

@@ -1,11 +1,13 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.BucketAccess;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.SubscriberProgress;
@@ -14,6 +16,7 @@ import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.bucket.Buckets;
 import dev.fileswarm.agent.tracker.FeedEvent;
 import dev.fileswarm.agent.tracker.FeedListener;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -46,6 +49,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     private final TrackerClient tracker;
     private final Artifacts artifacts;
     private final KnownFolders known;
+    private final Buckets buckets;
     private final Followers followers;
     private final Reporter reporter;
     private final TrackerSync sync;
@@ -80,6 +84,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         this.tracker = tracker;
         this.artifacts = artifacts;
         this.list = SubscriptionList.load(home, configured);
+        this.buckets = trees.buckets();
         this.known = new KnownFolders(home);
         Semaphore changes = new Semaphore(0);
         this.followers = new Followers(new FolderWorker.Context(
@@ -125,9 +130,11 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         SubscriptionList after = before.with(subscription);
         if (subscription.archive()) TrackerProblems.requireFeature(tracker, TrackerFeature.ARCHIVES, "--archive");
         artifacts.pinOwner(subscription.pattern().owner());
-        requireFolder(subscription);
-        known.findInherited(subscription);
-        known.setUp(subscription);
+        if (subscription.bucket().isEmpty()) {
+            requireFolder(subscription);
+            known.findInherited(subscription);
+            known.setUp(subscription);
+        }
         change(after, subscription);
         try {
             sync.sync();
@@ -138,6 +145,24 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
             throw SubscriptionErrors.of(e);
         } finally {
             startLoops();
+        }
+    }
+
+    @Override
+    public synchronized BucketAccess checkBucket(BucketPath prefix)
+            throws AgentException, IOException, InterruptedException {
+        requireOpen();
+        try {
+            return buckets.check(prefix);
+        } catch (AgentException e) {
+            buckets.retain(list.buckets()); // the next try reads the AWS files again
+            throw new AgentException(
+                    e.kind(),
+                    e.code(),
+                    String.valueOf(e.getMessage()),
+                    e.advice()
+                            .and("; the agent reads its variables when it starts, so after changing one: ")
+                            .command("stop"));
         }
     }
 
@@ -204,6 +229,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         isFollowing = true;
         known.retain(next.all());
         followers.follow(next.all(), retried);
+        buckets.retain(list.buckets());
         sync.setSubscriptions(next.all());
         stateChanges.signal();
     }
@@ -265,7 +291,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                 goal == null ? null : goal.version().number(),
                 status.readyVersion(),
                 goal == null && status.refused() == null ? withoutGoal : status.progress(),
-                status.leftovers());
+                status.leftovers(),
+                follower instanceof Archiver archiver ? archiver.archivedVersions() : List.of());
     }
 
     @Override

@@ -187,17 +187,19 @@ final class TrackerSync {
             Archiver archiver, List<Assignment> assignments, Map<SignedTag, ArtifactVersion> stillVerified)
             throws IOException {
         Map<Reference, Goal> tags = new HashMap<>();
+        Map<Reference, SignedTag> moves = new HashMap<>();
         Map<Assignment, Advice> refused = new HashMap<>();
         for (Assignment assignment : assignments) {
             try {
                 tags.put(assignment.reference(), Goal.of(assignment, verify(assignment, stillVerified), null));
+                moves.put(assignment.reference(), assignment.move());
             } catch (AgentException e) {
                 if (e.kind() != AgentException.Kind.INTEGRITY)
                     return; // with a tag missing, its version would look surplus
                 refused.put(assignment, Reasons.of(e));
             }
         }
-        archiver.assign(tags, refused);
+        archiver.assign(tags, moves, refused);
     }
 
     @GuardedBy("lock")

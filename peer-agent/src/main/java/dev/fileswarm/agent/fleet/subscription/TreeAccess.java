@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.sharing.bucket.Buckets;
 import dev.fileswarm.agent.sharing.download.job.JobManager;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
@@ -8,4 +9,9 @@ import dev.fileswarm.agent.tracker.Announcer;
 
 /** The parts of the agent through which subscriptions download, find and stop serving trees. */
 public record TreeAccess(
-        JobManager jobs, TreeIndexes indexes, HeldTrees held, TreeSeeder seeder, Announcer announcer) {}
+        JobManager jobs,
+        TreeIndexes indexes,
+        HeldTrees held,
+        TreeSeeder seeder,
+        Announcer announcer,
+        Buckets buckets) {}

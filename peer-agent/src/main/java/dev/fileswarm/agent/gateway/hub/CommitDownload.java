@@ -1,40 +1,28 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.sharing.http.ParallelRequests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletionService;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** Fills an import's folder with files of one commit, several at a time. */
 final class CommitDownload {
     private static final int PARALLEL_FILES = 4;
-    private static final long REPORT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final HubClient hub;
     private final Provenance provenance;
     private final List<HubFile> files;
-    private final ImportListener listener;
-    private final long totalBytes;
-
-    @GuardedBy("this")
-    private long doneBytes;
-
-    @GuardedBy("this")
-    private long nextReportNanos = System.nanoTime();
+    private final ImportProgress progress;
 
     CommitDownload(HubClient hub, Provenance provenance, List<HubFile> files, ImportListener listener) {
         this.hub = hub;
         this.provenance = provenance;
         this.files = files;
-        this.listener = listener;
-        this.totalBytes = files.stream().mapToLong(HubFile::size).sum();
+        this.progress = new ImportProgress(
+                listener, files.stream().mapToLong(HubFile::size).sum());
     }
 
     /**
@@ -43,40 +31,17 @@ final class CommitDownload {
      * @param snapshots earlier imports, whose unchanged files are copied instead
      */
     long into(ImportFolder folder, List<Path> snapshots) throws AgentException, IOException, InterruptedException {
-        folder.prepare(files);
-        try (ExecutorService pool = Executors.newFixedThreadPool(
-                PARALLEL_FILES, Thread.ofVirtual().name("import-", 0).factory())) {
-            CompletionService<Long> downloads = new ExecutorCompletionService<>(pool);
-            for (HubFile file : files) {
-                var _ = downloads.submit(() -> download(file, folder, snapshots)); // taken below
-            }
-            try {
-                long receivedBytes = 0;
-                for (int i = 0; i < files.size(); i++)
-                    receivedBytes += downloads.take().get();
-                return receivedBytes;
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof AgentException failure) throw failure;
-                if (e.getCause() instanceof IOException failure) throw failure;
-                throw new IllegalStateException(e);
-            } finally {
-                pool.shutdownNow();
-            }
-        }
+        folder.prepare(files.stream().collect(Collectors.toMap(HubFile::path, HubFile::size, Math::max)));
+        AtomicLong receivedBytes = new AtomicLong();
+        ParallelRequests.forEach(
+                files, PARALLEL_FILES, file -> receivedBytes.addAndGet(download(file, folder, snapshots)));
+        return receivedBytes.get();
     }
 
     private long download(HubFile file, ImportFolder folder, List<Path> snapshots)
             throws AgentException, IOException, InterruptedException {
         folder.reuse(file, snapshots);
         Path target = folder.path().resolve(file.path());
-        return hub.download(provenance.repository(), provenance.commit(), file, target, this::advance);
-    }
-
-    private synchronized void advance(long bytes) {
-        doneBytes += bytes;
-        long nowNanos = System.nanoTime();
-        if (nowNanos - nextReportNanos < 0) return;
-        nextReportNanos = nowNanos + REPORT_INTERVAL_NANOS;
-        listener.downloading(doneBytes, totalBytes);
+        return hub.download(provenance.repository(), provenance.commit(), file, target, progress::advance);
     }
 }

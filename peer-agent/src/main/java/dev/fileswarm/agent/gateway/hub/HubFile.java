@@ -34,7 +34,8 @@ public record HubFile(String path, long size, String oid, boolean isLfs) {
         }
     }
 
-    private static boolean isSafe(String path) {
+    /** Whether an untrusted path is valid, and stays inside its folder. */
+    static boolean isSafe(String path) {
         if (FORBIDDEN_IN_PATH.matcher(path).find() || utf8Bytes(path) > TreeLimits.MAX_PATH_BYTES) return false;
         for (String name : path.split("/", -1)) {
             boolean isSpecial = name.isEmpty() || name.equals(".") || name.equals("..");

@@ -4,6 +4,8 @@ import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.sharing.http.CertificateBundle;
+import dev.fileswarm.agent.sharing.http.ProxyVariables;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -33,7 +35,7 @@ final class HubHttp implements AutoCloseable {
     HubHttp(Map<String, String> environment) throws AgentException {
         this.endpoint = endpointOf(environment);
         this.token = HubToken.find(environment).orElse(null);
-        ProxyVariables proxies = new ProxyVariables(environment);
+        ProxyVariables proxies = new ProxyVariables(environment, ErrorCode.BAD_HUB_SETTING);
         OkHttpClient.Builder builder = new OkHttpClient.Builder()
                 .protocols(List.of(Protocol.HTTP_1_1)) // so that parallel downloads have a connection each
                 .followRedirects(false)
@@ -41,7 +43,8 @@ final class HubHttp implements AutoCloseable {
                 .readTimeout(READ_TIMEOUT)
                 .proxySelector(proxies)
                 .proxyAuthenticator(proxies::authenticate);
-        CertificateBundle.configure(builder, environment);
+        CertificateBundle.configure(
+                builder, environment, List.of("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE"), ErrorCode.BAD_HUB_SETTING);
         this.client = builder.build();
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
+import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
@@ -16,10 +17,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The folder in which the files of one repository gather until they are pushed. One process at a time holds it. */
+/** The folder in which the files of one artifact gather until they are pushed. One process at a time holds it. */
 final class ImportFolder implements AutoCloseable {
     private final Path path;
     private final FileChannel lock;
@@ -29,10 +31,10 @@ final class ImportFolder implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Locks the repository's folder below the parent, or fails if another import holds it. */
-    static ImportFolder lock(Path parent, HubRepository repository) throws AgentException, IOException {
+    /** Locks the artifact's folder below the parent, or fails if another import holds it. */
+    static ImportFolder lock(Path parent, ArtifactName artifact) throws AgentException, IOException {
         PrivateFiles.createFolder(parent);
-        String name = repository.artifactName().value();
+        String name = artifact.value();
         FileChannel lock = FileChannel.open(
                 parent.resolve("." + name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         boolean isLocked = false;
@@ -43,7 +45,7 @@ final class ImportFolder implements AutoCloseable {
         }
         if (isLocked) return new ImportFolder(parent.resolve(name), lock);
         throw new AgentException(
-                ErrorCode.FILE_IN_USE, "another import of " + repository + " is running", "wait until it has finished");
+                ErrorCode.FILE_IN_USE, "another import of " + artifact + " is running", "wait until it has finished");
     }
 
     private static boolean tryLock(FileChannel channel) throws IOException {
@@ -58,13 +60,17 @@ final class ImportFolder implements AutoCloseable {
         return path;
     }
 
-    /** Keeps what earlier runs left of these files, deletes everything else, and checks that the rest will fit. */
-    void prepare(List<HubFile> files) throws IOException {
-        Set<String> wantedFiles = new HashSet<>();
+    /** A file of this import that is not pushed. */
+    Path sibling(String suffix) {
+        return path.resolveSibling("." + path.getFileName() + "." + suffix);
+    }
+
+    /** Takes the sizes of the files by path. Keeps what earlier runs left of them, deletes everything else, and checks that the rest will fit. */
+    void prepare(Map<String, Long> sizes) throws IOException {
+
         Set<String> wantedFolders = new HashSet<>(Set.of(""));
-        for (HubFile file : files) {
-            wantedFiles.add(file.path());
-            String folder = TreePaths.parent(file.path());
+        for (String file : sizes.keySet()) {
+            String folder = TreePaths.parent(file);
             while (wantedFolders.add(folder)) folder = TreePaths.parent(folder);
         }
         Files.createDirectories(path);
@@ -72,14 +78,18 @@ final class ImportFolder implements AutoCloseable {
         try (Stream<Path> walk = Files.walk(path)) {
             for (Path entry : walk.toList()) {
                 String relative = path.relativize(entry).toString();
-                if (wantedFiles.contains(relative) && Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {
+                if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)
+                        && Files.size(entry) <= sizes.getOrDefault(relative, -1L)) {
                     presentBytes += Files.size(entry);
+                    entry.toFile().setExecutable(false, /* ownerOnly= */ false); // it may be left from another source
+
                 } else if (!wantedFolders.contains(relative) || !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                     Folders.deleteRecursively(entry);
                 }
             }
         }
-        PlainFiles.requireRoom(path, files.stream().mapToLong(HubFile::size).sum() - presentBytes);
+        PlainFiles.requireRoom(
+                path, sizes.values().stream().mapToLong(Long::longValue).sum() - presentBytes);
         for (String folder : wantedFolders) Files.createDirectories(path.resolve(folder));
     }
 

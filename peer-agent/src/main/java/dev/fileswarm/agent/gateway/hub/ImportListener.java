@@ -3,7 +3,7 @@ package dev.fileswarm.agent.gateway.hub;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentListener;
 
-/** Follows an import: first the download from the hub, then the events of the push. Called from several threads. */
+/** Follows an import: first the download, then the events of the push. Called from several threads. */
 public interface ImportListener extends AgentListener {
     /** Reports how much of the selected files is on the disk. */
     void downloading(long doneBytes, long totalBytes);

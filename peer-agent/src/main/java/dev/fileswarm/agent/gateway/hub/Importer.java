@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.Strategy;
@@ -15,20 +16,23 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Downloads a revision from the hub and pushes it as a snapshot.
+ * Downloads a revision from the hub, or a prefix from a bucket, and pushes it as a snapshot.
  *
  * <p>Imports of one commit add up: a later one keeps the files of the earlier one and takes over its tags.
  */
@@ -36,7 +40,6 @@ public final class Importer {
     /** Overrides the repository's own {@code .fileswarmignore} files. */
     private static final List<String> EXCLUDE_NOTHING = List.of("!*");
 
-    private final HubClient hub;
     private final TreesService trees;
     private final PeerName self;
     private final Path importsFolder;
@@ -48,14 +51,8 @@ public final class Importer {
      *
      * @param importsFolder holds unfinished downloads, and should be on the file system of the store
      */
-    public Importer(
-            HubClient hub,
-            TreesService trees,
-            PeerName self,
-            Path importsFolder,
-            Path storeFolder,
-            ImportListener listener) {
-        this.hub = hub;
+    public Importer(TreesService trees, PeerName self, Path importsFolder, Path storeFolder, ImportListener listener) {
+
         this.trees = trees;
         this.self = self;
         this.importsFolder = importsFolder;
@@ -64,14 +61,14 @@ public final class Importer {
     }
 
     /** Imports the files that the filter selects into an artifact of the given scope. After a failure, another call resumes the download. */
-    public ImportReport run(HubSource source, PathFilter filter, Strategy strategy, Scope scope)
+    public ImportReport run(HubClient hub, HubSource source, PathFilter filter, Strategy strategy, Scope scope)
             throws AgentException, IOException, InterruptedException {
         HubRepository repository = source.repository();
         trees.checkRollout(new RolloutRequest(
                 repository.artifactName().toString(), source.tag().name(), strategy));
-        try (ImportFolder folder = ImportFolder.lock(importsFolder, repository)) {
+        try (ImportFolder folder = ImportFolder.lock(importsFolder, repository.artifactName())) {
             EarlierImports earlier = EarlierImports.find(trees, storeFolder, self + "/" + repository.artifactName());
-            HubClient.Revision revision = resolve(source, scope);
+            HubClient.Revision revision = resolve(hub, source, scope);
             String commit = revision.commit();
             List<HubFile> files = hub.list(repository, commit).stream()
                     // An import that was uploaded to the hub has a listing, which the new one replaces.
@@ -96,16 +93,46 @@ public final class Importer {
                     .into(folder, earlier.likeliestFor(repository, commit));
             if (provenance.isPartial()) OmittedFiles.write(folder.path(), selection.omitted());
             CommitListing.write(folder.path(), files, revision.info());
-            requirePushable(folder.path(), selection.included());
-            PushReport pushed = push(source, provenance, folder.path(), strategy);
-            if (pushed.warning() != null) listener.warn(pushed.warning());
+            Draft draft = new Draft(
+                    folder.path(),
+                    selection.included().stream().map(HubFile::path).toList(),
+                    repository + "@" + commit,
+                    provenance.attributes(),
+                    LinkPolicy.INSIDE_ONLY,
+                    /* isVouchedFor= */ true);
+            PushReport pushed = push(draft, new PushTarget(null, repository.artifactName(), source.tag(), strategy));
             folder.delete();
             if (same.isPresent()) supersede(same.get().version(), pushed.version(), strategy);
             return selection.report(pushed.version(), pushed.created(), pushed.counter(), commit, receivedBytes);
         }
     }
 
-    private HubClient.Revision resolve(HubSource source, Scope scope)
+    /** The same for the objects below a prefix, or for a version in an archive. */
+    public ImportReport run(ObjectStore store, BucketPath source, PathFilter filter, PushTarget target, Scope scope)
+            throws AgentException, IOException, InterruptedException {
+        String artifact = Objects.requireNonNullElse(target.owner(), self) + "/" + target.name();
+        trees.checkRollout(new RolloutRequest(artifact, target.tag().name(), target.strategy()));
+        try (ImportFolder folder = ImportFolder.lock(importsFolder, target.name())) {
+            List<Path> snapshots = EarlierImports.find(trees, storeFolder, artifact).snapshots().stream()
+                    .map(EarlierImports.Snapshot::folder)
+                    .limit(2)
+                    .toList();
+            BucketImport.Result gathered =
+                    new BucketImport(store, source, filter, folder, listener).run(scope, snapshots);
+            PushReport pushed = push(gathered.draft(), target);
+            folder.delete();
+            return new ImportReport(
+                    pushed.version(),
+                    pushed.created(),
+                    pushed.counter(),
+                    null,
+                    gathered.draft().paths().size(),
+                    gathered.omittedFiles(),
+                    gathered.receivedBytes());
+        }
+    }
+
+    private HubClient.Revision resolve(HubClient hub, HubSource source, Scope scope)
             throws AgentException, IOException, InterruptedException {
         HubClient.Revision revision = hub.resolve(source);
         HubRepository repository = source.repository();
@@ -125,41 +152,41 @@ public final class Importer {
     }
 
     /** A push silently skips names such as {@code .git}, and some file systems merge names that differ only by case. */
-    private static void requirePushable(Path folder, List<HubFile> files)
-            throws AgentException, IOException, InterruptedException {
+    private static void requirePushable(Draft draft) throws AgentException, IOException, InterruptedException {
         Set<String> pushed = new HashSet<>();
         TreeScanner.dryRun(
-                folder,
-                TreePublisher.scanOptions(EXCLUDE_NOTHING, LinkPolicy.INSIDE_ONLY),
+                draft.root(),
+                TreePublisher.scanOptions(EXCLUDE_NOTHING, draft.links()),
                 entry -> pushed.add(entry.path()));
-        for (HubFile file : files) {
-            if (pushed.contains(file.path())) continue;
+        for (String path : draft.paths()) {
+            if (pushed.contains(path)) continue;
             throw new AgentException(
                     ErrorCode.NAME_REFUSED,
-                    "an artifact cannot have a file named " + TreePaths.quote(file.path()),
+                    "an artifact cannot have a file named " + TreePaths.quote(path),
                     "leave it out with --exclude; the other files are not downloaded again");
         }
     }
 
-    private PushReport push(HubSource source, Provenance provenance, Path folder, Strategy strategy)
-            throws AgentException, IOException, InterruptedException {
+    private PushReport push(Draft draft, PushTarget target) throws AgentException, IOException, InterruptedException {
+        requirePushable(draft);
         PushRequest request = new PushRequest(
-                folder.toString(),
-                source.repository().artifactName() + ":" + source.tag(),
-                source.repository() + "@" + provenance.commit(),
+                draft.root().toString(),
+                target.reference().toString(),
+                draft.message(),
                 EXCLUDE_NOTHING,
-                LinkPolicy.INSIDE_ONLY,
+                draft.links(),
                 /* snapshot= */ true,
                 /* rehash= */ false,
-                provenance.attributes(),
+                draft.attributes(),
                 /* move= */ true,
-                strategy,
+                target.strategy(),
                 /* allowEmpty= */ false,
                 /* strict= */ false);
-        // The files have the hub's hashes, so warnings about their content would mislead.
-        return trees.push(request, event -> {
-            if (!(event instanceof AgentEvent.Warning)) listener.on(event);
+        PushReport pushed = trees.push(request, event -> {
+            if (!draft.isVouchedFor() || !(event instanceof AgentEvent.Warning)) listener.on(event);
         });
+        if (draft.isVouchedFor() && pushed.warning() != null) listener.warn(pushed.warning());
+        return pushed;
     }
 
     /** Without a strategy, a rollout of the same version stays as it is. */

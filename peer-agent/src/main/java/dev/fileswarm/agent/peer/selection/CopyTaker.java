@@ -3,6 +3,7 @@ package dev.fileswarm.agent.peer.selection;
 import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.ChunkSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -46,8 +47,12 @@ final class CopyTaker {
     private boolean isFree = true;
     private long toldNanos;
     private long lastTurn;
+    private long askedNanos;
+    private boolean isReleased;
+    private final BitSet askedChunks = new BitSet();
 
     CopyTaker(int chunkCount, long nowNanos) {
+        this.askedNanos = nowNanos;
         this.held = ChunkSet.none(chunkCount);
         this.chunkRate = new RateMeter(RATE_MEMORY_SECONDS, nowNanos);
     }
@@ -77,6 +82,8 @@ final class CopyTaker {
 
     /** @return whether nobody had suggested it: it takes itself for free */
     boolean asked(int chunk, long nowNanos) {
+        askedNanos = nowNanos;
+        askedChunks.set(chunk);
         boolean isOwnWish = !open.containsKey(chunk);
         if (isOwnWish) isFree = true;
         open.computeIfAbsent(chunk, _ -> new Open(nowNanos)).isAsked = true;
@@ -107,7 +114,30 @@ final class CopyTaker {
 
     /** Whether there is something to tell it: what to ask for, or that it shall wait. */
     boolean isToBeTold(long nowNanos) {
-        return !untold.isEmpty() || isFree || open.isEmpty() && nowNanos - toldNanos >= REMIND_NANOS;
+        return !untold.isEmpty() || isFree || open.isEmpty() && isReminderDue(nowNanos);
+    }
+
+    boolean isReminderDue(long nowNanos) {
+        return nowNanos - toldNanos >= REMIND_NANOS;
+    }
+
+    boolean hasAskedFor(int chunk) {
+        return askedChunks.get(chunk);
+    }
+
+    /** A follower that ignores its suggestions wants only some files, and is led no longer. Returns the chunks that it gives up. */
+    List<Integer> releaseIfUninterested(long nowNanos) {
+        boolean ignoresOne =
+                open.values().stream().anyMatch(each -> !each.isAsked && nowNanos - each.sinceNanos >= LATE_NANOS);
+        if (!ignoresOne || nowNanos - askedNanos < LATE_NANOS) return List.of();
+        isReleased = true;
+        List<Integer> chunks = List.copyOf(open.keySet());
+        open.clear();
+        return chunks;
+    }
+
+    boolean isReleased() {
+        return isReleased;
     }
 
     /** What to suggest to it now. Who asked for what it liked until now goes on with that. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Set;
 
@@ -23,7 +24,11 @@ import java.util.Set;
  * <p>Pure and not thread-safe.
  */
 public final class FirstCopies {
+    /** How long a remote holder suggests nothing after a follower has got a new chunk elsewhere. */
+    private static final long YIELD_NANOS = 2_000_000_000L;
+
     private final ChunkOrder order;
+    private final boolean isRemote;
     private final int[] holders;
     /** How many are to get each chunk. */
     private final int[] openAt;
@@ -34,6 +39,7 @@ public final class FirstCopies {
     private long turns;
     private int nextRank;
     private boolean isOver;
+    private OptionalLong suppliedElsewhereNanos = OptionalLong.empty();
 
     /** To be told to a peer. */
     public sealed interface Hint {
@@ -47,9 +53,27 @@ public final class FirstCopies {
     }
 
     public FirstCopies(int chunkCount, long seed) {
-        this.order = ChunkOrder.shuffled(chunkCount, seed);
+        this(chunkCount, ChunkOrder.shuffled(chunkCount, seed), /* isRemote= */ false);
+    }
+
+    /**
+     * For a holder that reads from a bucket. It leads even one follower, in the order of the file, so that each object is read once whatever
+     * the size of the cache. It suggests nothing while another holder supplies the followers.
+     */
+    public static FirstCopies ofRemote(int chunkCount) {
+        return new FirstCopies(chunkCount, ChunkOrder.inFileOrder(chunkCount), /* isRemote= */ true);
+    }
+
+    private FirstCopies(int chunkCount, ChunkOrder order, boolean isRemote) {
+        this.order = order;
+        this.isRemote = isRemote;
         this.holders = new int[chunkCount];
         this.openAt = new int[chunkCount];
+    }
+
+    /** Whether so many followers are led. */
+    public boolean leads(int followers) {
+        return followers >= (isRemote ? 1 : 2);
     }
 
     public void join(PeerName peer, long nowNanos) {
@@ -82,6 +106,10 @@ public final class FirstCopies {
             if (taker.held.contains(chunk)) continue;
             taker.held.add(chunk);
             holders[chunk.value()]++;
+            if (isRemote
+                    && chunk.value() >= nextRank
+                    && holders[chunk.value()] == 1
+                    && !taker.hasAskedFor(chunk.value())) suppliedElsewhereNanos = OptionalLong.of(nowNanos);
             if (!taker.open.containsKey(chunk.value())) continue;
             openAt[chunk.value()]--;
             copyWindow.came(taker.came(chunk.value(), nowNanos), nowNanos);
@@ -91,26 +119,37 @@ public final class FirstCopies {
     /** The peer asks for blocks of the chunk, whoever suggested it. */
     public void asked(PeerName peer, ChunkIndex chunk, long nowNanos) {
         CopyTaker taker = takers.get(peer);
-        if (taker == null || isOver || taker.held.contains(chunk)) return;
+        if (taker == null || isOver || taker.isReleased() || taker.held.contains(chunk)) return;
         if (taker.asked(chunk.value(), nowNanos)) openAt[chunk.value()]++;
     }
 
     /** What to tell now. */
     public List<Hint> next(long nowNanos) {
         if (isOver) return List.of();
+        if (isRemote)
+            takers.values()
+                    .forEach(taker -> taker.releaseIfUninterested(nowNanos).forEach(this::giveBack));
         List<CopyTaker> wanting = takers.values().stream()
-                .filter(taker -> !taker.held.isComplete())
+                .filter(taker -> !taker.held.isComplete() && !taker.isReleased())
                 .toList();
-        if (wanting.size() < 2) return setFree();
+        if (!leads(wanting.size())) return setFree();
         wanting.forEach(taker -> taker.takeLate(nowNanos).forEach(this::giveBack));
-        boolean isAllOut = !suggest(wanting, nowNanos);
+        boolean yields =
+                suppliedElsewhereNanos.isPresent() && nowNanos - suppliedElsewhereNanos.getAsLong() < YIELD_NANOS;
+        boolean isAllOut = !yields && !suggest(wanting, nowNanos);
         if (isAllOut && wanting.stream().allMatch(this::awaitsNoFirstCopy)) {
             isOver = true;
             return setFree();
         }
         List<Hint> hints = new ArrayList<>();
         takers.forEach((name, taker) -> {
-            boolean isTold = !taker.held.isComplete() && taker.isToBeTold(nowNanos);
+            if (taker.isReleased()) {
+                if (taker.setFree()) hints.add(new Hint.SetFree(name));
+                return;
+            }
+            // A follower that waits for the bucket must not take the silence for the end of the leading.
+            boolean isTold = !taker.held.isComplete()
+                    && (taker.isToBeTold(nowNanos) || isRemote && taker.isReminderDue(nowNanos));
             if (isTold) hints.add(new Hint.Suggest(name, taker.tell(nowNanos)));
         });
         return hints;

@@ -28,6 +28,16 @@ public interface ContentSource {
      */
     void read(BlockRun run, ByteBuffer into) throws IOException;
 
+    /** Whether the bytes come from a store on the network, which is best read in order, and only if no disk has them. */
+    default boolean isRemote() {
+        return false;
+    }
+
+    /** Starts to fetch remote blocks, waits briefly, and returns whether {@link #read} would be quick. */
+    default boolean prepare(BlockRun run) throws InterruptedException {
+        return true;
+    }
+
     /** The chunk hashes from {@code first} on, 32 bytes each; null while the manifest is not known. */
     byte[] chunkHashes(int first, int count) throws IOException;
 

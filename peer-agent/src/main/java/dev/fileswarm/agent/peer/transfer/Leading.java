@@ -54,12 +54,14 @@ final class Leading {
         final Map<PeerName, Ear> ears = new HashMap<>();
         boolean isLed;
 
-        Swarm(ContentId content, PeerName self) {
+        Swarm(ContentId content, PeerName self, boolean isRemote) {
             // by the root alone: the hash of a whole id differs from run to run, and a simulation would not be the same
             // again
-            this.copies = new FirstCopies(
-                    content.layout().chunkCount(),
-                    self.hashCode() * 31L + content.root().hashCode());
+            this.copies = isRemote
+                    ? FirstCopies.ofRemote(content.layout().chunkCount())
+                    : new FirstCopies(
+                            content.layout().chunkCount(),
+                            self.hashCode() * 31L + content.root().hashCode());
         }
     }
 
@@ -69,16 +71,16 @@ final class Leading {
     }
 
     /** The other side wants to know what is held of the content, of which all is here. */
-    void followed(Led link, ContentId content) {
-        Swarm swarm = swarms.computeIfAbsent(content, key -> new Swarm(key, self));
+    void followed(Led link, ContentId content, boolean isRemote) {
+        Swarm swarm = swarms.computeIfAbsent(content, key -> new Swarm(key, self, isRemote));
         List<Led> fresh = new ArrayList<>();
         Map<PeerName, Ear> ears = new HashMap<>();
         synchronized (swarm) {
             swarm.followers.put(link.name(), link);
             swarm.copies.join(link.name(), clock.nanos());
             if (swarm.isLed) fresh.add(link);
-            else if (swarm.followers.size() > 1) fresh.addAll(swarm.followers.values());
-            swarm.isLed = swarm.followers.size() > 1 || swarm.isLed;
+            else if (swarm.copies.leads(swarm.followers.size())) fresh.addAll(swarm.followers.values());
+            swarm.isLed = swarm.copies.leads(swarm.followers.size()) || swarm.isLed;
             for (Led each : fresh) ears.put(each.name(), new Ear(swarm, content, each.name(), each.scopeOf(content)));
             swarm.ears.putAll(ears);
         }

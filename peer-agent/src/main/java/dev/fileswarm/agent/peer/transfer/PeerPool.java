@@ -323,7 +323,7 @@ public final class PeerPool implements AutoCloseable {
         @Override
         public void followed(PeerConnection connection, ContentId content) {
             ContentSource source = sources.find(content, connection.scopeOf(content));
-            if (source != null && source.held().isComplete()) leading.followed(connection, content);
+            if (source != null && source.held().isComplete()) leading.followed(connection, content, source.isRemote());
             listener.followed(connection, content);
         }
 

@@ -87,6 +87,8 @@ final class Uploads {
         if (isBlocked.test(peer)) return refuse(job, RefuseReason.BLOCKED, "blocked here");
         ContentSource source = sources.find(job.content(), scope);
         if (source == null) return refuse(job, RefuseReason.UNKNOWN_CONTENT, "not shared here");
+        if (job instanceof ServeJob.OfBlocks asked && !source.prepare(asked.next(frameBytes)))
+            return new Answer(busy(job), true);
         if (!gate.beginRead(job)) return new Answer(busy(job), true);
         try {
             return switch (job) {

@@ -27,6 +27,7 @@ import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
@@ -35,6 +36,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -47,6 +49,7 @@ import java.util.function.Supplier;
 public final class Artifacts {
     private final PeerName self;
     private final PeerKey ownKey;
+    private final String trackerId;
     private final TrackerClient tracker;
     private final OwnerKeys keys;
     private final VersionHistory history;
@@ -76,6 +79,7 @@ public final class Artifacts {
         ArtifactClient client = tracker.artifacts();
         Phases phases = new Phases(tracker.rollouts());
         this.self = self;
+        this.trackerId = trackerId;
         this.ownKey = signer.key();
         this.tracker = tracker;
         this.keys = new OwnerKeys(knownPeers, trackerId, self, ownKey);
@@ -99,6 +103,14 @@ public final class Artifacts {
 
     public MirrorSignatures mirrorSignatures() {
         return mirrorSignatures;
+    }
+
+    public String trackerId() {
+        return trackerId;
+    }
+
+    public PeerKey ownKey() {
+        return ownKey;
     }
 
     public Readers readers() {
@@ -284,6 +296,30 @@ public final class Artifacts {
             if (!e.isPassing()) throw explain(e, reference);
             return resolver.cached(reference).orElseThrow(() -> explain(e, reference));
         }
+    }
+
+    /** Reads and verifies the signed record of a version. */
+    public SignedVersion signed(ArtifactVersion version) throws AgentException, IOException {
+        Reference reference = Reference.parse(version.reference());
+        return explaining(reference, () -> resolver.target(ownerOf(reference), reference.name(), reference.selector()));
+    }
+
+    /** Whether another online machine has all of a version. */
+    public boolean isHeldElsewhere(ArtifactVersion version) throws AgentException, IOException {
+        Reference artifact = version.artifact();
+        return explaining(
+                        artifact,
+                        () -> tracker.artifacts()
+                                .completeCopies(ownerOf(artifact), artifact.name(), version.number(), self))
+                > 0;
+    }
+
+    /** The list that entitles the signer of a version, as the tracker has it. Empty if the owner has signed. */
+    public Optional<SignedWriters> writersBehind(SignedVersion version) throws AgentException, IOException {
+        if (!version.attributes().containsKey(SignedWriters.ATTRIBUTE)) return Optional.empty();
+        return explaining(
+                ArtifactVersion.of(version).artifact(),
+                () -> tracker.artifacts().writers(version.owner(), version.name()));
     }
 
     /** The highest version number of an artifact that this machine has verified; 0 for none. Does not ask the tracker. */

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Several partial sources of one content, served as one that holds every chunk that any of them holds. */
+/** Several partial sources of one content, served as one that holds every chunk that any of them holds. Remote ones come last. */
 record CombinedSource(List<ContentSource> sources) implements ContentSource {
     @Override
     public ContentId content() {
@@ -23,6 +23,22 @@ record CombinedSource(List<ContentSource> sources) implements ContentSource {
         ChunkSet held = ChunkSet.none(content().layout().chunkCount());
         sources.forEach(source -> held.addAll(source.held()));
         return held;
+    }
+
+    @Override
+    public boolean isRemote() {
+        return sources.getLast().isRemote()
+                && sources.stream()
+                        .noneMatch(source -> !source.isRemote() && source.held().isComplete());
+    }
+
+    @Override
+    public boolean prepare(BlockRun run) throws InterruptedException {
+        try {
+            return !sources.getLast().isRemote() || holderOf(run.chunk()).prepare(run);
+        } catch (ChunkWithdrawnException e) {
+            return true; // the read reports it
+        }
     }
 
     @Override

@@ -18,7 +18,9 @@ public record Hold(ContentSource source, Reason reason, Scope scope) {
         /** An unfinished download. */
         DOWNLOAD,
         /** Chunks in the gateway's cache. */
-        CACHE
+        CACHE,
+        /** Objects in the bucket of an archive. */
+        BUCKET
     }
 
     public static Hold of(PartFile unfinished) {

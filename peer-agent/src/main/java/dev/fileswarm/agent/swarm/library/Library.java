@@ -55,6 +55,9 @@ public final class Library {
 
     private final Map<Runnable, ContentId> watchers = new ConcurrentHashMap<>();
 
+    /** By the names of the copies. */
+    private final Map<String, ContentId> provisional = new ConcurrentHashMap<>();
+
     public Library(Announcements announcements) {
         this.announcements = announcements;
     }
@@ -96,11 +99,13 @@ public final class Library {
 
     private synchronized Optional<ContentSource> combine(ContentId content, Predicate<Scope> isIncluded) {
         List<ContentSource> sources = new ArrayList<>();
+        List<ContentSource> remote = new ArrayList<>();
         for (Hold hold : byContent.getOrDefault(content, Set.of())) {
             if (!isIncluded.test(hold.scope())) continue;
             if (hold.reason() == Hold.Reason.FILE) return Optional.of(hold.source());
-            sources.add(hold.source());
+            (hold.reason() == Hold.Reason.BUCKET ? remote : sources).add(hold.source());
         }
+        sources.addAll(remote);
         return sources.size() > 1
                 ? Optional.of(new CombinedSource(sources))
                 : sources.stream().findFirst();
@@ -143,7 +148,7 @@ public final class Library {
             ChunkSet held = heldInAnyScope(content);
             if (!held.isEmpty()
                     || holds(content, Scope.PUBLIC).stream().anyMatch(hold -> hold.reason() == Hold.Reason.FILE))
-                announcements.held(content, held);
+                announcements.held(content, announced(content, held));
             else announcements.gone(content);
         }
         tellWatchers(content);
@@ -153,7 +158,20 @@ public final class Library {
     public void announceProgress(ContentId content, ChunkSet downloaded) {
         ChunkSet held = downloaded.copy();
         held.addAll(heldInAnyScope(content));
-        announcements.progressed(content, held);
+        announcements.progressed(content, announced(content, held));
+    }
+
+    /** While a content has a provisional copy, it is announced without its last chunk, so that the tracker counts no complete copy. */
+    public void beginProvisional(String copy, ContentId content) {
+        if (provisional.put(copy, content) == null) announce(content);
+    }
+
+    public void endProvisional(String copy) {
+        Optional.ofNullable(provisional.remove(copy)).ifPresent(this::announce);
+    }
+
+    private ChunkSet announced(ContentId content, ChunkSet held) {
+        return provisional.containsValue(content) ? held.filter(chunk -> chunk.value() < held.chunkCount() - 1) : held;
     }
 
     /** Announces one chunk that a download has verified. Does not block. */

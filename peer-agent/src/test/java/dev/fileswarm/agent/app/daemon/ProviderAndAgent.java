@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.OfferRequest;
+import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.tracker.CallPolicy;
@@ -92,6 +93,9 @@ abstract class ProviderAndAgent {
                 Limits.NONE,
                 Compression.AUTO,
                 List.of(),
+                new BucketSettings(
+                        Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
+                        BucketSettings.MIN_CACHE_BYTES),
                 "test");
         TrackerClient client = new TrackerClient(
                 List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, (why, tries, of) -> {});

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.tracker.CallPolicy;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,6 +54,9 @@ final class TestAgent implements AutoCloseable {
                 Limits.NONE,
                 Compression.AUTO,
                 List.of(),
+                new BucketSettings(
+                        Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
+                        BucketSettings.MIN_CACHE_BYTES),
                 "test");
         this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(line -> lines.add(line.text())));
         agent.awaitOnline(LONGEST);

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.sharing.http.ProxyVariables;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Proxy;
@@ -385,7 +387,8 @@ class HubClientTest {
     })
     void the_proxy_depends_on_scheme_and_host(URI target, String expected) throws Exception {
         var proxies = new ProxyVariables(
-                Map.of("https_proxy", "secure:1", "ALL_PROXY", "any:1", "NO_PROXY", ".corp.example"));
+                Map.of("https_proxy", "secure:1", "ALL_PROXY", "any:1", "NO_PROXY", ".corp.example"),
+                ErrorCode.BAD_HUB_SETTING);
 
         Proxy proxy = proxies.select(target).getFirst();
 

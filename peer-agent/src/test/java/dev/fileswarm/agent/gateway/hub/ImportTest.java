@@ -205,7 +205,7 @@ class ImportTest {
         assertThat(run("@" + "a".repeat(40)).err()).contains("another commit");
         try (var _ = ImportFolder.lock(
                 anna.home().resolve("imports"),
-                HubSource.parse("hf://" + repository).repository())) {
+                HubSource.parse("hf://" + repository).repository().artifactName())) {
             assertThat(run("").err()).contains("another import");
         }
         assertThat(downloadFolder()).doesNotExist();

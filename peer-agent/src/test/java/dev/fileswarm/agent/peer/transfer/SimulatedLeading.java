@@ -26,7 +26,7 @@ public final class SimulatedLeading {
     }
 
     public void followed(SimulatedEnd end, ContentId content) {
-        leading.followed(end, content);
+        leading.followed(end, content, /* isRemote= */ false);
     }
 
     public void unfollowed(SimulatedEnd end, ContentId content) {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.AgentSettings;
 import dev.fileswarm.agent.app.daemon.StartCheck;
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
@@ -9,12 +10,17 @@ import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.failure.Failures;
+import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.fleet.subscription.SubscriptionList;
 import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.BucketAccess;
+import dev.fileswarm.agent.sharing.bucket.Buckets;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerInfo;
@@ -28,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Looks at what this home needs, one thing after the other; none of it is changed. */
 final class Examination {
@@ -61,6 +68,7 @@ final class Examination {
         look("disk", this::disk);
         if (isSignedIn && tracker[0] != null && findings.getFirst().isFine()) checkKeys(tracker[0]);
         SubscriptionHealth subscriptions = SubscriptionHealth.of(home);
+        for (BucketPath prefix : buckets()) look("bucket", () -> bucket(prefix));
         findings.addAll(subscriptions.obstacles());
         findings.addAll(subscriptions.leftovers());
         return findings;
@@ -72,6 +80,32 @@ final class Examination {
         } catch (IOException | AgentException | RuntimeException e) {
             findings.add(Finding.of(about, Failures.of(e, invocation.surroundings(), invocation.options())));
         }
+    }
+
+    private Set<BucketPath> buckets() {
+        try {
+            return SubscriptionList.load(
+                            home.folder(),
+                            ConfiguredSubscriptions.read(
+                                    invocation.config(),
+                                    invocation.surroundings().userHome()))
+                    .buckets();
+        } catch (AgentException | IOException | CommandFailure e) {
+            return Set.of(); // the agent reports these files when it starts
+        }
+    }
+
+    /** A running agent makes the check, because its credentials may differ from this command's. */
+    private Finding bucket(BucketPath prefix) throws AgentException, IOException, InterruptedException {
+        Optional<AgentService> agent = BackgroundAgent.running(home);
+        BucketAccess access = agent.isPresent()
+                ? agent.get().subscriptions().checkBucket(prefix)
+                : Buckets.check(invocation.surroundings().environment(), prefix);
+        String found = prefix + " " + access.description();
+        return access.writeProblem() == null
+                ? Finding.fine("bucket", found)
+                : Finding.caution(
+                        "bucket", found, access.writeProblem(), "ignore this if the archive should only serve");
     }
 
     private void checkKeys(TrackerInfo tracker) {

@@ -53,12 +53,18 @@ record SubscriptionHealth(List<SubscriptionStatus> statuses) {
     private static boolean isStuck(SubscriptionStatus status) {
         State state = status.progress().state();
         return status.progress().reason() != null
-                && (state == State.FAILED || (state == State.WAITING && status.wantedVersion() != null));
+                && (state == State.FAILED
+                        || state == State.ARCHIVED
+                        || (state == State.WAITING && status.wantedVersion() != null));
     }
 
     private static String headline(SubscriptionStatus status) {
         return "the subscription to " + status.artifact()
-                + (status.progress().state() == State.FAILED ? " has failed" : " is waiting");
+                + switch (status.progress().state()) {
+                    case FAILED -> " has failed";
+                    case ARCHIVED -> " needs attention";
+                    default -> " is waiting";
+                };
     }
 
     /** The old versions that stay until the user deletes them. */

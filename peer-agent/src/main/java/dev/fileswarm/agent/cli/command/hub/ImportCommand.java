@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.hub;
 
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
@@ -29,18 +30,24 @@ import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.tracker.ReaderList;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Downloads a repository from a Hugging Face hub and publishes it as an artifact. */
+/** Downloads a repository from a Hugging Face hub, or objects from a bucket, and publishes them as an artifact. */
 @CommandLine.Command(
         name = "import",
-        description = "Publish a model or data set from Hugging Face as an artifact",
+        description = "Publish a model or data set from Hugging Face or S3 as an artifact",
         footer = {
             "",
             "Checks every file against the hub's hash, and resumes when run again. Reads",
@@ -48,9 +55,14 @@ import picocli.CommandLine.Parameters;
             "Use --readers for a gated or private repository, which every machine could",
             "read otherwise.",
             "",
+            "For a bucket, reads the AWS variables and files, and downloads only the objects",
+            "that have changed since the last import.",
+            "",
             "Examples:",
             "  fileswarm import hf://google/flan-t5-base --include '*.json' --include '*.safetensors'",
-            "  fileswarm import hf://datasets/openai/gsm8k@main"
+            "  fileswarm import hf://datasets/openai/gsm8k@main",
+            "  fileswarm import s3://checkpoints/run-7/ model",
+            "  fileswarm import s3://models/fileswarm/anna/model/versions/v7 model"
         })
 public final class ImportCommand extends Command {
     private static final String SYNTAX = "hf://[datasets/]ORG/REPO[@REV]";
@@ -59,8 +71,16 @@ public final class ImportCommand extends Command {
             index = "0",
             paramLabel = "SOURCE",
             description =
-                    "hf://ORG/REPO or hf://datasets/ORG/REPO, with @REV for a branch, tag or commit other than main.")
+                    "hf://ORG/REPO or hf://datasets/ORG/REPO, with @REV for a branch, tag or commit other than main; or s3://BUCKET/PREFIX.")
     String address = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "For a bucket, the artifact: [OWNER/]NAME[:TAG].")
+    @Nullable
+    String name;
 
     @Mixin
     PathPatterns patterns = new PathPatterns();
@@ -76,54 +96,93 @@ public final class ImportCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        if (BucketPath.isMeant(address)) importFromBucket();
+        else importFromHub();
+        return ExitStatus.OK;
+    }
+
+    private void importFromHub() throws IOException, AgentException, InterruptedException {
         HubSource source = parseSource();
+        if (name != null)
+            throw CommandFailure.usage(
+                    "an import from a hub is named after its repository", "leave out " + ShellWord.of(name));
+        PushTarget target =
+                new PushTarget(null, source.repository().artifactName(), source.tag(), strategyOptions.strategy());
+        publish(source.repository().toString(), target, (importer, filter, scope) -> {
+            try (HubClient hub = new HubClient(surroundings().environment(), output()::note)) {
+                return importer.run(hub, source, filter, target.strategy(), scope);
+            }
+        });
+    }
+
+    private void importFromBucket() throws IOException, AgentException, InterruptedException {
+        Advice example = Advice.of("for example: ").command("import s3://checkpoints/run-7/ model");
+        String artifact = name;
+        if (artifact == null) throw CommandFailure.usage("an import from a bucket needs a name", example);
+        BucketPath source = UserInput.parse(() -> BucketPath.parse(address), ErrorCode.BAD_BUCKET_SETTING, example);
+        PushTarget target = UserInput.parse(() -> PushTarget.parse(artifact), ErrorCode.BAD_REFERENCE, example)
+                .withStrategy(strategyOptions.strategy());
+        try (ObjectStore store = ObjectStore.open(surroundings().environment())) {
+            publish(
+                    source.toString(),
+                    target,
+                    (importer, filter, scope) -> importer.run(store, source, filter, target, scope));
+        }
+    }
+
+    private interface Import {
+        ImportReport run(Importer importer, PathFilter filter, Scope scope)
+                throws AgentException, IOException, InterruptedException;
+    }
+
+    private void publish(String origin, PushTarget target, Import task)
+            throws IOException, AgentException, InterruptedException {
         PathFilter filter = patterns.filter();
-        Strategy strategy = strategyOptions.strategy();
         Goal goal = waiting.goal();
         PeerName self = member().requireName();
-        String artifact = self + "/" + source.repository().artifactName();
+        String artifact = Objects.requireNonNullElse(target.owner(), self) + "/" + target.name();
         readers.apply(agent(), artifact, output());
         Scope scope = agent().readers().find(artifact).map(ReaderList::scope).orElse(Scope.PUBLIC);
-        try (HubClient hub = new HubClient(surroundings().environment(), output()::note)) {
-            Importer importer = new Importer(
-                    hub, agent().trees(), self, home().importsFolder(), home().storeFolder(), new Reporter(output()));
-            ImportReport report = DiskProblems.explaining(() -> importer.run(source, filter, strategy, scope));
-            output().progress("");
-            Map<String, Object> fields = print(source, report);
-            RolloutId rollout = RolloutId.of(report.version(), source.tag(), report.counter());
-            if (!strategy.equals(Strategy.NONE) && !goal.waits())
-                output().note(Advice.of("follow the rollout: ").and(rollout.watchCommand()));
-            fields.putAll(RolloutWatch.await(invocation(), rollout, goal));
-            output().result(fields);
-        }
-        return ExitStatus.OK;
+        Importer importer = new Importer(
+                agent().trees(), self, home().importsFolder(), home().storeFolder(), new Reporter(output()));
+        ImportReport report = DiskProblems.explaining(() -> task.run(importer, filter, scope));
+        output().progress("");
+        Map<String, Object> fields = print(origin, target, report);
+        RolloutId rollout = RolloutId.of(report.version(), target.tag(), report.counter());
+        if (!target.strategy().equals(Strategy.NONE) && !goal.waits())
+            output().note(Advice.of("follow the rollout: ").and(rollout.watchCommand()));
+        fields.putAll(RolloutWatch.await(invocation(), rollout, goal));
+        output().result(fields);
     }
 
     private HubSource parseSource() {
         try {
             return HubSource.parse(address);
         } catch (IllegalArgumentException e) {
-            throw CommandFailure.usage(e.getMessage(), "write " + SYNTAX + ", such as hf://google/flan-t5-base");
+            throw CommandFailure.usage(
+                    e.getMessage(),
+                    "write " + SYNTAX + ", such as hf://google/flan-t5-base, or s3://BUCKET/PREFIX NAME");
         }
     }
 
     /** Returns the fields of the JSON result. */
-    private Map<String, Object> print(HubSource source, ImportReport report) {
+    private Map<String, Object> print(String origin, PushTarget target, ImportReport report) {
         ArtifactVersion version = report.version();
         String files = Count.of((long) report.files() + report.omittedFiles(), "file");
         output().line((report.created() ? "imported " : "unchanged ") + version.reference() + "  "
                 + (report.omittedFiles() == 0 ? files : report.files() + " of " + files) + ", "
                 + Sizes.of(version.size()) + " (" + Sizes.of(report.receivedBytes()) + " downloaded)");
-        output().line("from " + source.repository() + " at commit " + report.commit());
-        output().line("on other machines: fileswarm gateway --trust " + version.owner()
-                + (version.scope().isPrivate() ? " --private " + ShellWord.of(version.artifact()) : ""));
+        output().line("from " + origin + (report.commit() == null ? "" : " at commit " + report.commit()));
+        if (report.commit() != null)
+            output().line("on other machines: fileswarm gateway --trust " + version.owner()
+                    + (version.scope().isPrivate() ? " --private " + ShellWord.of(version.artifact()) : ""));
 
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("reference", version.reference());
         fields.put("created", report.created());
-        fields.put("tag", source.tag().name());
-        fields.put("origin", source.repository().toString());
-        fields.put("commit", report.commit());
+        fields.put("tag", target.tag().name());
+        fields.put("origin", origin);
+        if (report.commit() != null) fields.put("commit", report.commit());
         fields.put("tree", version.tree());
         fields.put("files", report.files());
         fields.put("omitted", report.omittedFiles());

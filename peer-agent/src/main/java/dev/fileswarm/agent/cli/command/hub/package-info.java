@@ -1,4 +1,4 @@
-/** The command that imports from a Hugging Face hub. Must not know the hub's protocol. */
+/** The command that imports from a Hugging Face hub or a bucket. Must not know their protocols. */
 @NullMarked
 package dev.fileswarm.agent.cli.command.hub;
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.ParseResult;
@@ -58,7 +59,8 @@ public final class SystemAccount {
         SystemTools tools = new SystemTools(surroundings.environment());
         requireUsable(tools, options);
         if (parsed.subcommand().commandSpec().userObject() instanceof WritesFolder writer) {
-            grant(writer.writtenFolder(), service(tools, installation, surroundings, options));
+            Optional<Path> folder = writer.writtenFolder();
+            if (folder.isPresent()) grant(folder.get(), service(tools, installation, surroundings, options));
         }
         Process command =
                 relay(tools, installation, parsed.originalArgs()).inheritIO().start();

@@ -137,7 +137,8 @@ final class LiveWait {
 
     private void tellLive(SubscriptionStatus status) {
         if (subscription.archive()) {
-            output.done(status.artifact() + " is archived in " + status.folder() + "/versions");
+            output.done(status.artifact() + " is archived in " + status.folder()
+                    + (subscription.bucket().isPresent() ? "" : "/versions"));
             return;
         }
         output.done(status.artifact() + " is live at v" + status.liveVersion() + " in " + status.folder() + "/current");

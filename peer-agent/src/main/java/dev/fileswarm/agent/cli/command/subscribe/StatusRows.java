@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The status of a subscribed artifact as JSON fields and as text. */
@@ -35,7 +36,10 @@ final class StatusRows {
         fields.put("onUpdate", subscription.onUpdate());
         fields.put("configured", status.configured());
         progress.activity().ifPresent(activity -> fields.put("activity", RecordFields.of(activity)));
-        if (subscription.archive()) fields.put("archive", true);
+        if (subscription.archive()) {
+            fields.put("archive", true);
+            fields.put("archivedVersions", status.archivedVersions());
+        }
         if (!status.leftovers().isEmpty())
             fields.put(
                     "leftovers",
@@ -51,6 +55,11 @@ final class StatusRows {
                 .ifPresent(activity -> notes.add(Advice.of(status.artifact() + ": " + ProgressText.of(activity))));
         if (status.progress().reason() != null)
             notes.add(Advice.of(status.artifact() + ": ").and(status.progress().explanation()));
+        if (!status.archivedVersions().isEmpty())
+            notes.add(Advice.of(status.artifact() + ": archived "
+                    + status.archivedVersions().stream()
+                            .map(number -> "v" + number)
+                            .collect(Collectors.joining(", "))));
         for (SubscriptionStatus.Leftover left : status.leftovers())
             notes.add(Advice.of(status.artifact() + ": kept " + left.folder() + " (" + Sizes.of(left.bytes()) + "): "
                     + left.reason()));

@@ -1,14 +1,17 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.WritesFolder;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.BucketAccess;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -39,7 +43,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  fileswarm subscribe anna/model --into /srv/model --wait",
             "  fileswarm subscribe anna/app:stable --into app --on-update ./restart.sh",
-            "  fileswarm subscribe 'anna/*' --archive --into /srv/archive --keep 20"
+            "  fileswarm subscribe 'anna/*' --archive --into /srv/archive --keep 20",
+            "  fileswarm subscribe 'anna/*' --archive --into s3://models/fileswarm"
         })
 public final class SubscribeCommand extends Command implements WritesFolder {
     @Parameters(index = "0", paramLabel = "OWNER/NAME[:TAG]", description = "What to follow. It need not exist yet.")
@@ -49,8 +54,9 @@ public final class SubscribeCommand extends Command implements WritesFolder {
             names = "--into",
             paramLabel = "DIR",
             required = true,
-            description = "The folder for \"current\" and the versions.")
-    Path into = Path.of("");
+            converter = PathText.class,
+            description = "The folder for \"current\" and the versions. An archive may also be in s3://BUCKET/PREFIX.")
+    String into = "";
 
     @Option(
             names = "--keep",
@@ -93,8 +99,8 @@ public final class SubscribeCommand extends Command implements WritesFolder {
     String timeout;
 
     @Override
-    public Path writtenFolder() {
-        return subscription().folderPath();
+    public Optional<Path> writtenFolder() {
+        return Optional.of(subscription()).filter(one -> one.bucket().isEmpty()).map(Subscription::folderPath);
     }
 
     @Override
@@ -102,6 +108,8 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         Subscription subscription = subscription();
         WaitLimit waitLimit = waitLimit();
         SubscriptionsService subscriptions = agent().subscriptions();
+        Optional<BucketPath> bucket = subscription.bucket();
+        if (bucket.isPresent()) tell(subscriptions.checkBucket(bucket.get()));
         subscriptions.subscribe(subscription);
         output().done((archive ? "archiving " : "subscribed to ") + subscription.reference() + " in "
                 + subscription.folder());
@@ -122,12 +130,30 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         return ExitStatus.OK;
     }
 
+    /** Checks a path, but keeps its text, since a {@link Path} would merge the slashes of {@code s3://}. */
+    static final class PathText implements CommandLine.ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            Arguments.path(text);
+            return text;
+        }
+    }
+
+    private void tell(BucketAccess access) {
+        output().note("the bucket is " + access.description());
+        if (access.writeProblem() != null)
+            output().warn("this archive can only serve what the bucket has: " + access.writeProblem());
+    }
+
     private Subscription subscription() {
         Duration hookLimit =
                 hookTimeout == null ? Subscription.DEFAULT_HOOK_TIMEOUT : Times.parse("--hook-timeout", hookTimeout);
         Long maxBytes = maxSize == null ? null : Sizes.parse(maxSize, "--max-size");
-        String folder =
-                surroundings().resolve(Tilde.expand(into, surroundings())).toString();
+        String folder = BucketPath.isMeant(into)
+                ? into
+                : surroundings()
+                        .resolve(Tilde.expand(Path.of(into), surroundings()))
+                        .toString();
         try {
             return new Subscription(
                     reference, folder, keep, maxBytes, onUpdate, hookLimit.toSeconds(), outsideLinks, archive);
@@ -136,7 +162,7 @@ public final class SubscribeCommand extends Command implements WritesFolder {
                     String.valueOf(e.getMessage()),
                     Advice.of("for example: ")
                             .command(
-                                    archive
+                                    archive || BucketPath.isMeant(into)
                                             ? "subscribe anna/model --archive --into /srv/archive"
                                             : "subscribe anna/model:stable --into /srv/model"));
         }

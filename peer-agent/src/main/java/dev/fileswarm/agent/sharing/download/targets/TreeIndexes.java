@@ -60,6 +60,18 @@ public final class TreeIndexes {
         return fileOf(download.tree());
     }
 
+    /** Fetches the cut list of a version. Empty if it has none, or no machine serves it. */
+    public Optional<MetadataSource> fetchCutList(ArtifactVersion version, FetchOptions options, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return fetchCutList(
+                TreeDownload.of(version, options),
+                Optional.empty(),
+                /* isNeeded= */ true,
+                JobControl.NONE,
+                listener,
+                _ -> {});
+    }
+
     /** Opens the index, which is fetched unless it is cached. */
     IndexCache.Lease open(TreeDownload download, AgentListener listener)
             throws AgentException, IOException, InterruptedException {

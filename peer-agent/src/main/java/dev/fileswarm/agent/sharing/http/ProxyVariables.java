@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.http;
 
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -22,23 +22,25 @@ import okhttp3.Route;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses HTTP proxies by {@code https_proxy}, {@code http_proxy}, {@code all_proxy} and {@code no_proxy}, in either case. */
-final class ProxyVariables extends ProxySelector {
+public final class ProxyVariables extends ProxySelector {
     private static final String CREDENTIALS_HEADER = "Proxy-Authorization";
 
     private final @Nullable HttpUrl forHttp;
     private final @Nullable HttpUrl forHttps;
     private final List<String> exemptHosts;
 
-    ProxyVariables(Map<String, String> environment) throws AgentException {
-        this.forHttp = proxy(environment, "http_proxy");
-        this.forHttps = proxy(environment, "https_proxy");
+    /** Fails with the given code if a variable is invalid. */
+    public ProxyVariables(Map<String, String> environment, ErrorCode ifInvalid) throws AgentException {
+        this.forHttp = proxy(environment, "http_proxy", ifInvalid);
+        this.forHttps = proxy(environment, "https_proxy", ifInvalid);
         this.exemptHosts = firstSet(environment, "no_proxy").map(environment::get).stream()
                 .flatMap(hosts -> Stream.of(hosts.toLowerCase(Locale.ROOT).split("[,\\s]+")))
                 .map(host -> host.replaceFirst("^\\*?\\.", ""))
                 .toList();
     }
 
-    private static @Nullable HttpUrl proxy(Map<String, String> environment, String variable) throws AgentException {
+    private static @Nullable HttpUrl proxy(Map<String, String> environment, String variable, ErrorCode ifInvalid)
+            throws AgentException {
         String name = firstSet(environment, variable, "all_proxy").orElse(null);
         if (name == null) return null;
         String value = environment.getOrDefault(name, "").strip();
@@ -46,9 +48,7 @@ final class ProxyVariables extends ProxySelector {
         if (url != null && !url.isHttps()) return url;
         // The value is not shown, because it may contain a password.
         throw new AgentException(
-                ErrorCode.BAD_HUB_SETTING,
-                name + " is not the address of an HTTP proxy",
-                "set it to http://[USER:PASSWORD@]HOST:PORT");
+                ifInvalid, name + " is not the address of an HTTP proxy", "set it to http://[USER:PASSWORD@]HOST:PORT");
     }
 
     private static Optional<String> firstSet(Map<String, String> environment, String... names) {
@@ -72,8 +72,7 @@ final class ProxyVariables extends ProxySelector {
     }
 
     /** Answers a proxy's challenge with the credentials in its address, once. */
-    @Nullable
-    Request authenticate(@Nullable Route route, Response challenge) {
+    public @Nullable Request authenticate(@Nullable Route route, Response challenge) {
         HttpUrl proxy = route == null ? null : proxyFor(route.address().url());
         Request request = challenge.request();
         if (proxy == null || proxy.username().isEmpty() || request.header(CREDENTIALS_HEADER) != null) return null;

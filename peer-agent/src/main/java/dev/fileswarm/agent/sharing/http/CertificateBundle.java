@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.http;
 
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -20,14 +20,15 @@ import javax.net.ssl.X509TrustManager;
 import okhttp3.OkHttpClient;
 
 /** Trusts the authorities in the PEM file that the environment names, as behind a proxy that inspects TLS. */
-final class CertificateBundle {
-    private static final List<String> VARIABLES = List.of("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE");
+public final class CertificateBundle {
 
     private CertificateBundle() {}
 
     /** Leaves the client with Java's authorities if no variable is set. */
-    static void configure(OkHttpClient.Builder client, Map<String, String> environment) throws AgentException {
-        for (String variable : VARIABLES) {
+    public static void configure(
+            OkHttpClient.Builder client, Map<String, String> environment, List<String> variables, ErrorCode ifInvalid)
+            throws AgentException {
+        for (String variable : variables) {
             String file = environment.getOrDefault(variable, "");
             if (file.isEmpty()) continue;
             try {
@@ -35,7 +36,7 @@ final class CertificateBundle {
                 return;
             } catch (IOException | GeneralSecurityException e) {
                 throw new AgentException(
-                        ErrorCode.BAD_HUB_SETTING,
+                        ifInvalid,
                         "cannot read the certificates in " + variable + ": " + e.getMessage(),
                         "set it to a PEM file, or unset it");
             }

@@ -1,0 +1,337 @@
+package dev.fileswarm.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Archives on a real S3 server. */
+class BucketArchiveTest extends BucketScenario {
+    private static final String SHARD = ".*-8388608";
+
+    @Test
+    void the_bucket_alone_brings_every_version_back() throws IOException {
+        Files.writeString(network.folder("vault").resolve("config.toml"), "metrics-port = 0\n");
+        Running vault = startArchive("vault", "");
+        push(1, "--wait-copies 1");
+        push(2, "--wait-copies 1");
+        Path file = network.file("one.bin", 1_000, 1);
+        run("anna", "push %s file --wait-copies 1", file).expect(0);
+        Path hollow =
+                Files.createFile(network.folder("hollow").resolve("nothing")).getParent();
+        run("anna", "push %s hollow --wait-copies 1", hollow).expect(0);
+        assertThat(bucket.proxy.requests("PUT" + SHARD)).hasSize(1);
+        subscribe("vault", "--wait").expect(0);
+        assertThat(folder.resolve("vault/store/transit/anna/model/versions")).isEmptyDirectory();
+        assertThat(run("vault", "subscriptions --json").out())
+                .contains("\"archivedVersions\":[2,1]", bucket.url("store/anna/model"));
+        URI metrics = URI.create(vault.await("the metrics are at (\\S+)").group(1));
+        assertThat(RestPeer.fetch(HttpRequest.newBuilder(metrics)).body())
+                .containsPattern("archive_versions.*anna/model.* 2")
+                .containsPattern("archive_newest_version.*anna/file.* 1");
+        assertThat(run("vault", "doctor").out())
+                .contains(bucket.url("store") + " at 127.0.0.1", "credentials from AWS_ACCESS_KEY_ID");
+        vault.stop();
+        publisher.stop();
+
+        bucket.proxy.reset();
+        Files.writeString(
+                network.folder("fresh").resolve("config.toml"),
+                "[[subscription]]\nartifact = \"anna/*\"\narchive = true\ninto = \"" + bucket.url("store/") + "\"\n");
+        online(home("fresh"), "fresh");
+        awaitArchived("fresh", "v2, v1");
+        assertThat(bucket.proxy.requests("GET" + SHARD)).isEmpty();
+        network.peer("web");
+        assertDownloads("web", "model:v1", source(1));
+        assertDownloads("fresh", "model:v2", source(2));
+        assertDownloads("web", "file", file);
+        assertDownloads("web", "hollow", hollow);
+        assertThat(bucket.proxy.requests("GET" + SHARD)).hasSize(1);
+    }
+
+    @Test
+    void a_version_is_no_copy_until_the_bucket_has_it() throws IOException {
+        Running vault = startArchive("vault", "");
+        bucket.proxy.refuse("PUT .*/versions/.*", 403, "AccessDenied");
+        push(1, "");
+        assertThat(subscribe("vault", "--wait").expect(1).err()).contains("access is denied", "s3:PutObject");
+        run("anna", "push %s model --wait-copies 1 --timeout 2s", source(1)).expect(1);
+        publisher.stop();
+        vault.stop();
+        Running restarted = online(home("vault"), "vault");
+        restarted.await("cannot archive anna/model:v1");
+        assertThat(run("vault", "versions anna/model --json").out())
+                .contains("\"completeCopies\":0", "\"archivedOn\":[]");
+        assertThat(restarted.output()
+                        + run("vault", "rollout status anna/model").out())
+                .doesNotContain(TestBucket.KEY_ID);
+
+        bucket.proxy.reset();
+        subscribe("vault", "--wait").expect(0);
+        assertThat(bucket.proxy.requests("PUT" + SHARD)).isEmpty();
+        awaitCopies(1);
+
+        bucket.proxy.refuse("LIST .*versions/.*", 503, "SlowDown");
+        subscribe("vault", "").expect(0);
+        awaitReason("vault", "throttling");
+        awaitCopies(0);
+        bucket.proxy.reset();
+        awaitCopies(1);
+    }
+
+    @Test
+    void damage_is_reported_and_repaired_from_a_machine_that_has_the_version() throws IOException {
+        startArchive("vault", "");
+        push(1, "--wait-copies 1");
+        publisher.stop();
+        String key = bucket.keys(MODEL).stream()
+                .filter(one -> one.matches(SHARD))
+                .findFirst()
+                .orElseThrow();
+        byte[] intact = bucket.get(key);
+        bucket.put(key, random(intact.length, 99));
+        network.peer("web");
+        Running download = network.home("web")
+                .start("get", "anna/model", "--into", network.folder("got").toString());
+        awaitReason("vault", key + " is missing or damaged");
+        awaitCopies(0);
+        assertThat(subscribe("vault", "--wait").expect(1).err())
+                .as("a new worker knows the damage")
+                .contains(key);
+
+        network.peer("anna");
+        assertThat(download.awaitExit()).isZero();
+        subscribe("vault", "--wait").expect(0);
+        assertThat(Arrays.equals(bucket.get(key), intact)).isTrue();
+
+        List<String> objects = bucket.keys(MODEL + "objects/");
+        objects.forEach(bucket::delete);
+        subscribe("vault", "").expect(0);
+        eventually(() -> assertThat(bucket.keys(MODEL + "objects/")).isEqualTo(objects));
+        subscribe("vault", "--wait").expect(0);
+        bucket.put(bucket.keys(MODEL + "versions/").getFirst(), "{");
+        subscribe("vault", "").expect(0);
+        eventually(() ->
+                run("anna", "import %s copy", bucket.url(MODEL + "versions/v1")).expect(0));
+    }
+
+    @Test
+    void a_version_larger_than_the_cache_is_served_within_it() throws IOException {
+        Files.writeString(network.folder("vault").resolve("config.toml"), "bucket-cache-size = \"128MiB\"\n");
+        startArchive("vault", "");
+        Files.write(source(1).resolve("large"), random(140 << 20, 7));
+        push(1, "--wait-copies 1");
+        publisher.stop();
+        network.peers("part", "web");
+
+        run("part", "get anna/model --include shard --into %s", network.folder("some"))
+                .expect(0);
+        assertThat(Files.mismatch(folder.resolve("some/model/shard"), source(1).resolve("shard")))
+                .isEqualTo(-1);
+        assertDownloads("web", "model", source(1));
+        eventually(() -> assertThat(Stream.of(folder.resolve("vault/store/bucket-cache")
+                                .toFile()
+                                .listFiles())
+                        .mapToLong(file -> file.length())
+                        .sum())
+                .isBetween(100L << 20, 128L << 20));
+    }
+
+    @Test
+    void an_upload_from_a_copy_that_disappears_goes_on_from_the_swarm() throws IOException {
+        online(home("vault"), "vault");
+        push(1, "");
+        run("vault", "get anna/model --into %s", network.folder("own")).expect(0);
+        AtomicInteger listings = new AtomicInteger();
+        bucket.proxy.intercept((request, server) -> {
+            // The first listing is the audit's, and the second the upload's.
+            if (request.matches("LIST .*objects/.*") && listings.incrementAndGet() == 2)
+                Files.delete(folder.resolve("own/model/shard"));
+            return server.call();
+        });
+        assertThat(subscribe("vault", "--wait").expect(0).err()).contains("has changed during the upload");
+    }
+
+    @Test
+    void intact_objects_that_are_not_the_signed_content_are_not_served() throws Exception {
+        Running vault = startArchive("vault", "");
+        run("anna", "push %s model --wait-copies 1", network.file("one.bin", 100, 1))
+                .expect(0);
+        vault.stop();
+        publisher.stop();
+        // The root of a content of one block is its SHA-256.
+        String objects = MODEL + "objects/public/";
+        String key = bucket.keys(MODEL + "versions/").getFirst();
+        String record = new String(bucket.get(key), StandardCharsets.UTF_8);
+        String mapId = record.replaceFirst(".*\"body\":\"([^\"]+).*", "$1");
+        byte[] other = random(100, 2);
+        byte[] map = bucket.get(objects + mapId);
+        System.arraycopy(HexFormat.of().parseHex(sha256(other)), 0, map, map.length - 32, 32);
+        String forgedId = sha256(map) + "-" + map.length;
+        byte[] forged = record.replace(mapId, forgedId).getBytes(StandardCharsets.UTF_8);
+        bucket.put(objects + sha256(other) + "-100", other);
+        bucket.put(objects + forgedId, map);
+        bucket.put(MODEL + "versions/v1-" + sha256(forged).substring(0, 16) + ".json", forged);
+        bucket.delete(key);
+
+        startArchive("fresh", "--wait");
+        network.peer("web");
+        network.home("web")
+                .start("get", "anna/model", "--into", network.folder("got").toString());
+        awaitReason("fresh", forgedId + " is missing or damaged");
+        run("web", "import %s copy", bucket.url(MODEL + "versions/v1")).expect(6);
+    }
+
+    @Test
+    void cleaning_waits_a_day_and_spares_tags_and_foreign_objects() throws IOException {
+        List<String> foreign = List.of(
+                MODEL + "objects/public/notes",
+                MODEL + "versions/v1.json",
+                MODEL + "removed/notes",
+                "store/anna/model-hf/objects/public/" + "0".repeat(64) + "-1");
+        foreign.forEach(key -> bucket.put(key, "x"));
+        startArchive("vault", "--keep 1");
+        run("anna", "push %s model:stable --wait-copies 1", source(1)).expect(0);
+        run("anna", "untag model stable").expect(0);
+        for (int version = 2; version <= 5; version++) push(version, "--wait-copies 1");
+        awaitArchived("vault", "v5, v4, v3, v1");
+        List<String> objects = bucket.keys(MODEL + "objects/");
+
+        String stray = MODEL + "objects/public/" + "f".repeat(64) + "-1";
+        String damaged = MODEL + "versions/v99-" + "0".repeat(16) + ".json";
+        bucket.put(damaged, "{");
+        bucket.put(stray, "x");
+        bucket.proxy.age("LIST .*objects/.*");
+        subscribe("vault", "--keep 1").expect(0);
+        awaitReason("vault", "not cleaned up");
+        assertThat(bucket.proxy.requests("DELETE .*/objects/.*")).isEmpty();
+        bucket.delete(damaged);
+        subscribe("vault", "--keep 1").expect(0);
+        eventually(() -> assertThat(run("vault", "subscriptions --json").out())
+                .contains("\"state\":\"archived\"", "\"reason\":null"));
+        assertThat(bucket.keys(MODEL + "objects/")).isEqualTo(objects);
+
+        bucket.proxy.age("LIST .*");
+        subscribe("vault", "--keep 1").expect(0);
+        // Only v2 had its small files, its index, and the maps of its index and its body.
+        eventually(() -> assertThat(bucket.keys(MODEL + "objects/")).hasSize(objects.size() - 4));
+        assertThat(bucket.keys("")).containsAll(foreign);
+
+        run("anna", "rm model --yes").expect(0);
+        subscribe("vault", "--keep 1").expect(0);
+        for (int version : List.of(1, 3, 4, 5)) {
+            run("anna", "import %s copy", bucket.url(MODEL + "versions/v" + version))
+                    .expect(0);
+            assertDownloads("anna", "copy", source(version));
+        }
+    }
+
+    @Test
+    void a_second_archive_only_serves_until_the_lease_ends() throws IOException {
+        online(home("first"), "first");
+        run("first", "subscribe anna/model:stable --archive --into %s", bucket.url("store"))
+                .expect(0);
+        run("anna", "push %s model:stable --wait-copies 1", source(1)).expect(0);
+        Running second = startArchive("second", "--wait");
+        push(2, "");
+        awaitReason("second", "the archive first writes");
+        assertThat(bucket.keys(MODEL + "versions/")).hasSize(1);
+
+        run("first", "unsubscribe anna/model").expect(0);
+        subscribe("second", "--wait").expect(0);
+        bucket.proxy.refuse("PUT .*_lease.json", 403, "AccessDenied");
+        second.stop();
+        bucket.proxy.reset();
+        push(3, "");
+        subscribe("first", "").expect(0);
+        awaitReason("first", "the archive second writes");
+        bucket.proxy.age("GET .*_lease.json");
+        subscribe("first", "--wait").expect(0);
+    }
+
+    @Test
+    void a_private_version_reaches_only_its_readers() throws IOException {
+        Running vault = startArchive("vault", "");
+        online(home("fresh"), "fresh");
+        network.peers("ben", "eve");
+        push(1, "--readers vault,fresh,ben --wait-copies 1");
+        assertThat(bucket.keys(MODEL + "objects/")).isNotEmpty().noneMatch(key -> key.contains("/public/"));
+        vault.stop();
+        publisher.stop();
+        subscribe("fresh", "--wait").expect(0);
+        Matcher index = Pattern.compile("tree-([0-9a-f-]+)")
+                .matcher(run("ben", "versions anna/model --json").out());
+        assertThat(index.find()).isTrue();
+
+        bucket.proxy.reset();
+        run("eve", "get anna/model --into %s", network.folder("denied")).expect(3);
+        assertThat(run(
+                                "eve",
+                                "get %s --from fresh --give-up-after 3 --into %s --json",
+                                index.group(1),
+                                network.folder("denied"))
+                        .err())
+                .contains("no-source");
+        assertThat(bucket.proxy.requests("GET .*/objects/.*")).isEmpty();
+        assertDownloads("ben", "model", source(1));
+        assertThat(run("ben", "import %s copy", bucket.url(MODEL + "versions/v1"))
+                        .err())
+                .contains("is private", "--readers");
+        assertThat(run("ben", "import %s copy", bucket.url("store")).err()).contains("contains an archive");
+        run("ben", "import %s copy --readers anna", bucket.url(MODEL + "versions/v1"))
+                .expect(0);
+    }
+
+    @Test
+    void an_unusable_bucket_is_refused_with_the_reason() {
+        online(home("vault"), "vault");
+        assertThat(run("vault", "subscribe anna/* --into %s", bucket.url("store"))
+                        .expect(2)
+                        .err())
+                .contains("only an archive");
+        assertThat(run("vault", "subscribe anna/* --archive --into s3://no-such-bucket")
+                        .expect(3)
+                        .err())
+                .contains("has no such bucket");
+        bucket.put("store/_format.json", "{\"format\":2}");
+        assertThat(subscribe("vault", "").expect(1).err()).contains("upgrade Fileswarm");
+        assertThat(run("vault", "subscriptions --json").out()).contains("\"count\":0");
+
+        bucket.delete("store/_format.json");
+        bucket.proxy.intercept((request, server) -> request.startsWith("PUT")
+                ? new S3Proxy.Answer(200, Map.of("ETag", List.of("\"x\"")), ByteBuffer.allocate(0), 0)
+                : server.call());
+        assertThat(subscribe("vault", "").expect(0).err()).contains("can only serve", "ignores conditional writes");
+        bucket.proxy.refuse(".*", 400, "ExpiredToken");
+        assertThat(run("vault", "doctor").expect(1).out()).contains("rejects the credentials from AWS_ACCESS_KEY_ID");
+    }
+
+    private static String sha256(byte[] bytes) throws NoSuchAlgorithmException {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    }
+
+    private void awaitReason(String archive, String reason) {
+        eventually(() -> assertThat(run(archive, "subscriptions --json").out()).contains(reason));
+    }
+
+    private void awaitCopies(int copies) {
+        eventually(() ->
+                assertThat(run("vault", "versions anna/model --json").out()).contains("\"completeCopies\":" + copies));
+    }
+}

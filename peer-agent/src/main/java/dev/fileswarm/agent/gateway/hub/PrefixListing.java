@@ -1,0 +1,107 @@
+package dev.fileswarm.agent.gateway.hub;
+
+import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.sharing.bucket.ArchivedVersion;
+import dev.fileswarm.agent.sharing.s3.ObjectStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/**
+ * The objects that an import selects from a prefix. No path could leave the import's folder.
+ *
+ * @param folder what the paths are relative to
+ * @param omitted how many objects the filter leaves out
+ */
+record PrefixListing(BucketPath folder, NavigableMap<String, File> files, int omitted) {
+    /** One state of an object. */
+    record File(long sizeBytes, String etag) {}
+
+    /** A listing, its journal and its set of paths take about this much heap for each object. */
+    private static final int HEAP_BYTES_PER_OBJECT = 1_000;
+
+    /** Lists a prefix, or the one object that has the prefix as its key. */
+    static PrefixListing read(ObjectStore store, BucketPath source, PathFilter filter)
+            throws AgentException, IOException, InterruptedException {
+        NavigableMap<String, File> files = new TreeMap<>();
+        AtomicInteger omitted = new AtomicInteger();
+        ObjectStore.Visitor add = entry -> {
+            if (isMarker(entry)) return;
+            if (!filter.selects(entry.name(), /* isFolder= */ false)) {
+                omitted.incrementAndGet();
+                return;
+            }
+            requireImportable(source, entry.name(), files.size());
+            files.put(entry.name(), new File(entry.sizeBytes(), entry.etag()));
+        };
+        store.list(source, add);
+        Optional<ObjectStore.Entry> single =
+                files.isEmpty() && omitted.get() == 0 && !source.key().isEmpty()
+                        ? store.find(source)
+                        : Optional.empty();
+        if (single.isPresent()) add.visit(single.get());
+        if (files.isEmpty())
+            throw omitted.get() == 0
+                    ? new AgentException(
+                            ErrorCode.OBJECT_NOT_FOUND,
+                            source + " has no objects",
+                            "check the prefix, which must end at a slash or be a whole key")
+                    : new AgentException(
+                            ErrorCode.OBJECT_NOT_FOUND,
+                            "no object of " + source + " matches the patterns",
+                            "check --include and --exclude");
+        for (String path : List.copyOf(files.keySet())) {
+            String next = files.ceilingKey(path + "/");
+            // Some tools mark a folder by an empty object without a slash.
+            if (next != null
+                    && next.startsWith(path + "/")
+                    && Objects.requireNonNull(files.remove(path)).sizeBytes() > 0)
+                throw new AgentException(
+                        ErrorCode.NAME_REFUSED,
+                        TreePaths.quote(path) + " is both an object and a folder in " + source,
+                        "rename one of them, or leave them out with --exclude");
+        }
+        return new PrefixListing(single.isPresent() ? source.parent() : source, files, omitted.get());
+    }
+
+    private static boolean isMarker(ObjectStore.Entry entry) {
+        return entry.sizeBytes() == 0
+                && (entry.name().isEmpty()
+                        || entry.name().endsWith("/")
+                        || entry.name().endsWith("_$folder$"));
+    }
+
+    private static void requireImportable(BucketPath source, String path, int count) throws AgentException {
+        if (!HubFile.isSafe(path))
+            throw new AgentException(
+                    ErrorCode.NAME_REFUSED,
+                    source + " has the key " + TreePaths.quote(path) + ", which is no valid path inside a folder",
+                    "rename the object, or leave it out with --exclude");
+        if (ArchivedVersion.isPartOfArchive(source.resolve(path)))
+            throw new AgentException(
+                    ErrorCode.FILE_REFUSED,
+                    source + " contains an archive, whose objects are no files and may be private",
+                    "name one version, as s3://BUCKET/PREFIX/OWNER/NAME/versions/vN, or leave the archive out with --exclude");
+        if (count >= Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_OBJECT)
+            throw new AgentException(
+                    ErrorCode.TREE_TOO_LARGE,
+                    source + " has more than " + count + " objects, which need more memory",
+                    "set FILESWARM_JAVA_OPTS=-Xmx1g for each million");
+    }
+
+    Map<String, Long> sizes() {
+        return files.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, file -> file.getValue().sizeBytes()));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.fileswarm.agent.sharing.bucket;
+
+import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.sharing.http.ParallelRequests;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The records of an artifact as last listed, and their holds in the library. A hold has only the chunks whose objects are present and not
+ * known to be damaged. Not thread-safe.
+ */
+final class ServedVersions {
+    private static final Logger log = LoggerFactory.getLogger(ServedVersions.class);
+
+    private static final Duration AUDIT_INTERVAL = Duration.ofHours(1);
+    private static final int PARALLEL_READS = 8;
+
+    /** A listed record, which is null if it is damaged. */
+    record Listed(ArtifactPrefix.RecordKey key, @Nullable VersionRecord record) {}
+
+    private final Buckets.Shared shared;
+    private final ArtifactPrefix prefix;
+    private final Runnable onProblem;
+    private final Map<BucketPath, Listed> listed = new ConcurrentHashMap<>();
+    private final Map<VersionRecord.Part, BucketSource> sources = new HashMap<>();
+
+    /** For each incomplete content, one of the objects that it lacks. */
+    private final Map<VersionRecord.Part, BucketPath> lost = new ConcurrentHashMap<>();
+
+    private final Suspects suspects;
+
+    private final AtomicBoolean mustAudit = new AtomicBoolean(true);
+    private long auditedNanos;
+
+    ServedVersions(Buckets.Shared shared, ArtifactPrefix prefix, Runnable onProblem) {
+        this.shared = shared;
+        this.prefix = prefix;
+        this.onProblem = onProblem;
+        this.suspects = new Suspects(prefix, shared.cache());
+    }
+
+    /** Lists the records. The objects are listed too after a change or a failed read, and every hour. */
+    void refresh() throws AgentException, IOException, InterruptedException {
+        prefix.requireReadable();
+        List<ArtifactPrefix.RecordKey> keys = prefix.records();
+        if (listed.keySet()
+                .retainAll(keys.stream().map(ArtifactPrefix.RecordKey::path).collect(Collectors.toSet())))
+            requestAudit();
+        ParallelRequests.forEach(keys, PARALLEL_READS, key -> {
+            Listed known = listed.get(key.path());
+            if (known != null
+                    && known.record() != null
+                    && known.key().entry().etag().equals(key.entry().etag())) return;
+            Listed now = new Listed(key, prefix.read(key).orElse(null));
+            listed.put(key.path(), now);
+            if (known == null || !Objects.equals(known.record(), now.record())) requestAudit();
+        });
+        if (mustAudit.getAndSet(false) || shared.clock().nanos() - auditedNanos > AUDIT_INTERVAL.toNanos()) audit();
+        sources.values().forEach(BucketSource::closeMap);
+    }
+
+    /** May be called from any thread. */
+    void requestAudit() {
+        mustAudit.set(true);
+    }
+
+    private void audit() throws AgentException, IOException, InterruptedException {
+        Set<VersionRecord.Part> parts =
+                records().flatMap(record -> record.parts().stream()).collect(Collectors.toSet());
+        withdrawAllBut(parts);
+        ObjectSet present = prefix.presentObjects();
+        suspects.recheck(present);
+        parts.forEach(part ->
+                sources.computeIfAbsent(part, _ -> new BucketSource(part, prefix, shared.cache(), this::failed)));
+        ParallelRequests.forEach(sources.entrySet(), PARALLEL_READS, entry -> {
+            BucketSource source = entry.getValue();
+            ChunkSet before = source.held();
+            source.audit(object -> present.contains(object.path()) && !isSuspect(object))
+                    .ifPresentOrElse(object -> lost.put(entry.getKey(), object), () -> lost.remove(entry.getKey()));
+            shared.library().add(source.hold());
+            if (!source.held().equals(before)) shared.library().announce(source.content());
+        });
+        auditedNanos = shared.clock().nanos();
+    }
+
+    private void failed(StoredObject object, AgentException failure) {
+        if (!suspects.add(object)) return;
+        log.warn("{}", failure.getMessage());
+        requestAudit();
+        onProblem.run();
+    }
+
+    boolean isSuspect(StoredObject object) {
+        return suspects.contains(object);
+    }
+
+    /** Those of all clusters, and the damaged ones. */
+    List<Listed> listed() {
+        return List.copyOf(listed.values());
+    }
+
+    /** The intact records of this cluster. */
+    Stream<VersionRecord> records() {
+        return listed.values().stream()
+                .flatMap(one -> Stream.ofNullable(one.record()))
+                .filter(record -> record.cluster().equals(shared.artifacts().trackerId()));
+    }
+
+    /** Empty if the bucket has all of the version. */
+    Optional<BucketPath> lostObjectOf(VersionRecord record) {
+        return record.parts().stream()
+                .flatMap(part -> Stream.ofNullable(lost.get(part)))
+                .findFirst();
+    }
+
+    /** Serves nothing until the next refresh. */
+    void withdraw() {
+        withdrawAllBut(Set.of());
+        listed.clear();
+        requestAudit();
+    }
+
+    private void withdrawAllBut(Set<VersionRecord.Part> parts) {
+        sources.forEach((part, source) -> {
+            if (!parts.contains(part)) shared.library().withdraw(source.hold());
+        });
+        sources.keySet().retainAll(parts);
+        lost.keySet().retainAll(parts);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.fileswarm.agent.sharing.bucket;
+
+import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.sharing.s3.ObjectStore;
+import dev.fileswarm.agent.tracker.Json;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The tags that the bucket has for one cluster and one key of the owner. Not thread-safe. */
+final class StoredTags {
+    private static final String SUFFIX = ".json";
+
+    /** A tag as last read, which is empty if it is damaged. */
+    private record Known(String etag, Optional<TagRecord> record) {}
+
+    private final ObjectStore store;
+    private Map<BucketPath, Known> known = new HashMap<>();
+
+    StoredTags(ObjectStore store) {
+        this.store = store;
+    }
+
+    /** Lists the tags, and stores the offered ones unless they would change nothing. */
+    void update(BucketPath folder, List<TagRecord> offered, WriteLease.Term term)
+            throws AgentException, IOException, InterruptedException {
+        Map<BucketPath, Known> listed = new HashMap<>();
+        for (ObjectStore.Entry entry : store.list(folder)) {
+            if (!entry.name().endsWith(SUFFIX)) continue;
+            BucketPath path = folder.resolve(entry.name());
+            Known tag = known.get(path);
+            listed.put(
+                    path,
+                    tag != null && tag.etag().equals(entry.etag())
+                            ? tag
+                            : new Known(
+                                    entry.etag(), Json.parse(store.read(path).text(), TagRecord.class)));
+        }
+        known = listed;
+        for (TagRecord tag : offered) {
+            BucketPath path = folder.resolve(tag.move().name() + SUFFIX);
+            Known former = known.get(path);
+            Optional<TagRecord> stored = former == null ? Optional.empty() : former.record();
+            TagRecord next = stored.map(record -> record.merge(tag)).orElse(tag);
+            if (stored.equals(Optional.of(next))) continue;
+            term.require();
+            String etag = store.replace(path, former == null ? null : former.etag(), Json.text(next))
+                    .orElseThrow(() -> new AgentException(ErrorCode.BUCKET_IN_USE, path + " has just changed", ""));
+            known.put(path, new Known(etag, Optional.of(next)));
+        }
+    }
+
+    /** The versions that the tags keep. Fails if a tag is damaged, or keeps a version whose record is lost. */
+    Set<Long> keptVersions(Set<Long> recorded) throws AgentException {
+        Set<Long> kept = new HashSet<>();
+        for (Map.Entry<BucketPath, Known> tag : known.entrySet()) {
+            kept.addAll(tag.getValue()
+                    .record()
+                    .map(TagRecord::keeps)
+                    .filter(recorded::containsAll)
+                    .orElseThrow(() -> new AgentException(
+                            ErrorCode.OBJECT_DAMAGED,
+                            tag.getKey() + " is damaged, or keeps a version that has no record",
+                            "restore the record, or delete the tag's object")));
+        }
+        return kept;
+    }
+}

@@ -1,0 +1,172 @@
+package dev.fileswarm.agent.sharing.bucket;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.sharing.s3.ObjectStore;
+import dev.fileswarm.agent.tracker.Json;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The right to write a prefix, which one agent has at a time. It expires by the store's clock unless it is renewed. Thread-safe. */
+final class WriteLease implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(WriteLease.class);
+
+    private static final Duration LIFETIME = Duration.ofSeconds(60);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(20);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(3);
+
+    /** The lease lasts at least this long after {@link Term#require}. */
+    static final Duration MARGIN = Duration.ofSeconds(30);
+
+    /** An agent, by its name and its public key. */
+    record Holder(String name, String key) {}
+
+    /**
+     * The stored lease.
+     *
+     * @param holder null once it is released
+     * @param nonce the holder's run and a count, so that each write has another ETag
+     */
+    private record Contents(
+            @Nullable Holder holder, @Nullable String nonce) {}
+
+    /** A period in which no other agent has had the lease. */
+    interface Term {
+        /** Fails with {@code bucket-in-use} if the period has ended. */
+        void require() throws AgentException, InterruptedException;
+    }
+
+    private final ObjectStore store;
+    private final BucketPath prefix;
+    private final BucketPath path;
+    private final Holder self;
+    private final Clock clock;
+    private final String run = UUID.randomUUID().toString();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread renewer = Thread.ofVirtual().name("renew bucket lease").unstarted(this::renewUntilClosed);
+
+    /** Null while the lease is not held. */
+    @GuardedBy("this")
+    private @Nullable String etag;
+
+    @GuardedBy("this")
+    private long terms;
+
+    @GuardedBy("this")
+    private long writes;
+
+    @GuardedBy("this")
+    private long renewedNanos;
+
+    /** The monotonic clock stands still while a machine sleeps. */
+    @GuardedBy("this")
+    private Instant renewedAt = Instant.EPOCH;
+
+    private WriteLease(ObjectStore store, BucketPath prefix, Holder self, Clock clock) {
+        this.store = store;
+        this.prefix = prefix;
+        this.path = prefix.resolve("_lease.json");
+        this.self = self;
+        this.clock = clock;
+    }
+
+    /** The lease is not held before {@link #acquire}. */
+    static WriteLease start(ObjectStore store, BucketPath prefix, Holder self, Clock clock) {
+        WriteLease lease = new WriteLease(store, prefix, self, clock);
+        lease.renewer.start();
+        return lease;
+    }
+
+    /** Fails with {@code bucket-in-use} while another agent has the lease. */
+    synchronized Term acquire() throws AgentException, InterruptedException {
+        if (!isHeld()) take();
+        long term = terms;
+        return () -> require(term);
+    }
+
+    private synchronized void require(long term) throws AgentException, InterruptedException {
+        if (term != terms || !isHeld()) throw inUse("another archive");
+    }
+
+    @GuardedBy("this")
+    private boolean isHeld() throws AgentException, InterruptedException {
+        if (closed.getCount() == 0) throw new CancellationException("the lease is released");
+        Duration fresh = LIFETIME.minus(MARGIN);
+        if (clock.nanos() - renewedNanos > fresh.toNanos() || clock.now().isAfter(renewedAt.plus(fresh))) renew(self);
+        return etag != null;
+    }
+
+    @GuardedBy("this")
+    private void take() throws AgentException, InterruptedException {
+        ObjectStore.Document current = store.find(path).isPresent() ? store.read(path) : null;
+        if (current != null && current.age().compareTo(LIFETIME) <= 0) {
+            Contents contents = Json.parse(current.text(), Contents.class).orElseThrow(() -> inUse("another archive"));
+            Holder holder = contents.holder();
+            // A restarted agent takes its lease back, but only once, so that two copies of a home do not take turns.
+            boolean isOwn = self.equals(holder)
+                    && (terms == 0 || String.valueOf(contents.nonce()).startsWith(run));
+            if (holder != null && !isOwn)
+                throw inUse("the archive " + Printable.excerpt(String.valueOf(holder.name())));
+        }
+        FormatMarker.requireWritable(store, prefix);
+        write(current == null ? null : current.etag(), self);
+        if (etag == null) throw inUse("another archive");
+        terms++;
+    }
+
+    private synchronized void renew(@Nullable Holder holder) throws AgentException, InterruptedException {
+        if (etag != null) write(etag, holder);
+    }
+
+    @GuardedBy("this")
+    private void write(@Nullable String expected, @Nullable Holder holder) throws AgentException, InterruptedException {
+        long startNanos = clock.nanos();
+        Instant start = clock.now();
+        etag = store.replace(path, expected, Json.text(new Contents(holder, run + "/" + ++writes)))
+                .orElse(null);
+        renewedNanos = startNanos;
+        renewedAt = start;
+    }
+
+    private void renewUntilClosed() {
+        boolean isClosed = false;
+        while (!isClosed) {
+            try {
+                isClosed = closed.await(RENEWAL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                renew(isClosed ? null : self);
+            } catch (AgentException e) {
+                log.warn("the lease is not updated: {}", e.getMessage());
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    private AgentException inUse(String writer) {
+        return new AgentException(
+                ErrorCode.BUCKET_IN_USE,
+                writer + " writes " + prefix + ", so this one only serves it",
+                "it takes over within a minute after that one stops");
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            if (!renewer.join(RELEASE_TIMEOUT)) renewer.interrupt();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

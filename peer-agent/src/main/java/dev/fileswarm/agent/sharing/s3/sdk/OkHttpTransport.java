@@ -1,0 +1,122 @@
+package dev.fileswarm.agent.sharing.s3.sdk;
+
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.sharing.http.CertificateBundle;
+import dev.fileswarm.agent.sharing.http.ProxyVariables;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import okhttp3.Call;
+import okhttp3.ConnectionPool;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+import okio.BufferedSink;
+import okio.Okio;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.SdkHttpResponse;
+
+/** Sends the SDK's requests through OkHttp, which streams uploads and times out a stalled one. Thread-safe. */
+final class OkHttpTransport implements SdkHttpClient {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(20);
+    private static final int MAX_IDLE_CONNECTIONS = 32;
+
+    private final OkHttpClient client;
+
+    OkHttpTransport(Map<String, String> environment) throws AgentException {
+        ProxyVariables proxies = new ProxyVariables(environment, ErrorCode.BAD_BUCKET_SETTING);
+        OkHttpClient.Builder builder = new OkHttpClient.Builder()
+                .protocols(List.of(Protocol.HTTP_1_1)) // stores limit the rate of each connection
+                .connectionPool(new ConnectionPool(MAX_IDLE_CONNECTIONS, 1, TimeUnit.MINUTES))
+                .followRedirects(false)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .readTimeout(STALL_TIMEOUT)
+                .writeTimeout(STALL_TIMEOUT)
+                .proxySelector(proxies)
+                .proxyAuthenticator(proxies::authenticate);
+        CertificateBundle.configure(
+                builder, environment, List.of("AWS_CA_BUNDLE", "SSL_CERT_FILE"), ErrorCode.BAD_BUCKET_SETTING);
+        this.client = builder.build();
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+        Call call = client.newCall(convert(request));
+        return new ExecutableHttpRequest() {
+            @Override
+            public HttpExecuteResponse call() throws IOException {
+                Response response = call.execute();
+                return HttpExecuteResponse.builder()
+                        .response(SdkHttpResponse.builder()
+                                .statusCode(response.code())
+                                .headers(response.headers().toMultimap())
+                                .build())
+                        .responseBody(
+                                AbortableInputStream.create(response.body().byteStream(), call::cancel))
+                        .build();
+            }
+
+            @Override
+            public void abort() {
+                call.cancel();
+            }
+        };
+    }
+
+    private static Request convert(HttpExecuteRequest request) {
+        SdkHttpRequest head = request.httpRequest();
+        long length =
+                head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(-1L);
+        Request.Builder converted = new Request.Builder()
+                .url(head.getUri().toString())
+                .method(
+                        head.method().name(),
+                        request.contentStreamProvider()
+                                .map(content -> body(content, length))
+                                .orElse(null));
+        head.forEachHeader((name, values) -> values.forEach(value -> converted.addHeader(name, value)));
+        // OkHttp would otherwise decompress an object that was stored with Content-Encoding.
+        return converted.header("Accept-Encoding", "identity").build();
+    }
+
+    private static RequestBody body(ContentStreamProvider content, long length) {
+        return new RequestBody() {
+            @Override
+            public @Nullable MediaType contentType() {
+                return null;
+            }
+
+            @Override
+            public long contentLength() {
+                return length;
+            }
+
+            @Override
+            public void writeTo(BufferedSink sink) throws IOException {
+                try (InputStream in = content.newStream()) {
+                    sink.writeAll(Okio.source(in));
+                }
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        client.connectionPool().evictAll();
+    }
+}

@@ -1,0 +1,268 @@
+package dev.fileswarm.agent.sharing.s3.sdk;
+
+import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.sharing.s3.ObjectStore;
+import dev.fileswarm.agent.sharing.s3.sdk.S3Errors.Action;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.SdkResponse;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.document.Document;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.utils.Md5Utils;
+
+/** The store through the AWS SDK. Thread-safe. */
+public final class SdkObjectStore implements ObjectStore {
+    private static final int MAX_ATTEMPTS = 4;
+    private static final int BUFFER_BYTES = 128 * 1024;
+    private static final int MAX_DOCUMENT_BYTES = 1 << 20;
+
+    private interface Exchange<T> {
+        T run() throws IOException;
+    }
+
+    private final AwsCredentialsProvider credentials;
+    private final OkHttpTransport transport;
+    private final S3Client client;
+    private final S3Errors errors;
+
+    /** Reads the settings, and sends no request. */
+    public SdkObjectStore(Map<String, String> environment) throws AgentException {
+        AwsSettings settings = new AwsSettings(environment);
+        Optional<URI> endpoint = settings.endpoint();
+        AwsSettings.Credentials chosen = settings.credentials();
+        this.credentials = chosen.provider();
+        this.errors = new S3Errors(endpoint.map(URI::getAuthority).orElse("AWS"), settings.region(), chosen.source());
+        this.transport = new OkHttpTransport(environment);
+        S3ClientBuilder builder = S3Client.builder()
+                .httpClient(transport)
+                .credentialsProvider(credentials)
+                .region(Region.of(settings.region()))
+                // Other stores reject the SDK's trailing checksums. Uploads carry Content-MD5 instead.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(
+                        s3 -> s3.chunkedEncodingEnabled(false).pathStyleAccessEnabled(endpoint.isPresent()))
+                .overrideConfiguration(sdk -> sdk.defaultProfileFile(settings.profiles())
+                        .defaultProfileName(settings.profileName())
+                        .retryStrategy(retries -> retries.maxAttempts(MAX_ATTEMPTS)));
+        endpoint.ifPresent(builder::endpointOverride);
+        this.client = builder.build();
+    }
+
+    @Override
+    public String describe() {
+        return "at " + errors.endpoint() + " in " + errors.region() + ", with credentials from "
+                + errors.credentialSource();
+    }
+
+    @Override
+    public void list(BucketPath prefix, Visitor visitor) throws AgentException, IOException, InterruptedException {
+        ListObjectsV2Request.Builder request = listing(prefix, prefix.keyPrefix());
+        while (true) {
+            ListObjectsV2Response page = page(prefix, request.build());
+            for (S3Object object : page.contents()) visitor.visit(entry(page, object, prefix));
+            if (!page.isTruncated()) return;
+            request.continuationToken(page.nextContinuationToken());
+        }
+    }
+
+    @Override
+    public Optional<Entry> find(BucketPath path) throws AgentException, InterruptedException {
+        ListObjectsV2Response page =
+                page(path.parent(), listing(path, path.key()).delimiter("/").build());
+        return page.contents().stream()
+                .filter(object -> object.key().equals(path.key()))
+                .findFirst()
+                .map(object -> entry(page, object, path.parent()));
+    }
+
+    private static ListObjectsV2Request.Builder listing(BucketPath path, String keyPrefix) {
+        return ListObjectsV2Request.builder()
+                .bucket(path.bucket())
+                .prefix(keyPrefix)
+                .encodingType(EncodingType.URL);
+    }
+
+    /** The SDK would take any web page for an empty listing. */
+    private ListObjectsV2Response page(BucketPath path, ListObjectsV2Request request)
+            throws AgentException, InterruptedException {
+        return call(Action.LIST, path, () -> {
+            ListObjectsV2Response page = client.listObjectsV2(request);
+            if (page.isTruncated() == null
+                    || (page.isTruncated() && page.nextContinuationToken() == null)
+                    || !page.contents().stream().allMatch(object -> object.key().startsWith(request.prefix())))
+                throw SdkClientException.create("invalid listing");
+            return page;
+        });
+    }
+
+    private static Entry entry(ListObjectsV2Response page, S3Object object, BucketPath prefix) {
+        return new Entry(
+                object.key().substring(prefix.keyPrefix().length()),
+                object.size(),
+                object.eTag(),
+                age(page, object.lastModified()));
+    }
+
+    private static Duration age(SdkResponse response, Instant modified) {
+        Instant now = response.sdkHttpResponse()
+                .firstMatchingHeader("Date")
+                .map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from))
+                .orElseGet(Instant::now);
+        return Duration.between(modified, now);
+    }
+
+    @Override
+    public Document read(BucketPath path) throws AgentException, InterruptedException {
+        return call(Action.READ, path, () -> {
+            try (ResponseInputStream<GetObjectResponse> in =
+                    client.getObject(get -> get.bucket(path.bucket()).key(path.key()))) {
+                return new Document(
+                        new String(in.readNBytes(MAX_DOCUMENT_BYTES), StandardCharsets.UTF_8),
+                        in.response().eTag(),
+                        age(in.response(), in.response().lastModified()));
+            }
+        });
+    }
+
+    @Override
+    public void read(BucketPath path, @Nullable String etag, long start, long end, Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        byte[] buffer = new byte[Math.clamp(end - start, 0, BUFFER_BYTES)];
+        long position = start;
+        int failures = 0;
+        while (position < end) {
+            try (InputStream in = open(path, etag, position, end)) {
+                while (position < end) {
+                    int count = (int) Math.min(buffer.length, end - position);
+                    try {
+                        if (in.readNBytes(buffer, 0, count) < count) throw new EOFException("the answer ended early");
+                    } catch (IOException | SdkException e) {
+                        if (Thread.interrupted()) throw new InterruptedException();
+                        if (++failures == MAX_ATTEMPTS) throw errors.of(e, Action.READ, path);
+                        break;
+                    }
+                    sink.write(ByteBuffer.wrap(buffer, 0, count), position);
+                    position += count;
+                    failures = 0;
+                }
+            }
+        }
+    }
+
+    private InputStream open(BucketPath path, @Nullable String etag, long start, long end)
+            throws AgentException, IOException, InterruptedException {
+        String range = start + "-" + (end - 1);
+        ResponseInputStream<GetObjectResponse> in = call(
+                Action.READ,
+                path,
+                () -> client.getObject(get ->
+                        get.bucket(path.bucket()).key(path.key()).ifMatch(etag).range("bytes=" + range)));
+        String sent = in.response().contentRange();
+        if (sent == null
+                ? start == 0 && Objects.equals(in.response().contentLength(), end)
+                : sent.startsWith("bytes " + range + "/")) return in;
+        in.close();
+        throw new AgentException(
+                ErrorCode.OBJECT_CHANGED, "the store does not send bytes " + range + " of " + path, "try again");
+    }
+
+    @Override
+    public void write(BucketPath path, Path file) throws AgentException, IOException, InterruptedException {
+        put(path, PutObjectRequest.builder(), RequestBody.fromFile(file));
+    }
+
+    @Override
+    public void write(BucketPath path, String text) throws AgentException, InterruptedException {
+        put(path, PutObjectRequest.builder(), RequestBody.fromString(text));
+    }
+
+    @Override
+    public Optional<String> replace(BucketPath path, @Nullable String etag, String text)
+            throws AgentException, InterruptedException {
+        PutObjectRequest.Builder request = PutObjectRequest.builder();
+        try {
+            return Optional.of(put(
+                    path,
+                    etag == null ? request.ifNoneMatch("*") : request.ifMatch(etag),
+                    RequestBody.fromString(text)));
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.OBJECT_CHANGED) || e.is(ErrorCode.OBJECT_NOT_FOUND)) return Optional.empty();
+            throw e;
+        }
+    }
+
+    private String put(BucketPath path, PutObjectRequest.Builder request, RequestBody body)
+            throws AgentException, InterruptedException {
+        return call(Action.WRITE, path, () -> {
+            try (InputStream in = body.contentStreamProvider().newStream()) {
+                request.contentMD5(Md5Utils.md5AsBase64(in));
+            }
+            return client.putObject(
+                            request.bucket(path.bucket()).key(path.key()).build(), body)
+                    .eTag();
+        });
+    }
+
+    @Override
+    public void delete(BucketPath path, Duration timeout) throws AgentException, InterruptedException {
+        call(
+                Action.DELETE,
+                path,
+                () -> client.deleteObject(delete -> delete.bucket(path.bucket())
+                        .key(path.key())
+                        .overrideConfiguration(sdk -> sdk.apiCallTimeout(timeout))));
+    }
+
+    private <T> T call(Action action, BucketPath path, Exchange<T> exchange)
+            throws AgentException, InterruptedException {
+        try {
+            credentials.resolveCredentials();
+        } catch (RuntimeException e) {
+            if (Thread.interrupted()) throw new InterruptedException();
+            throw errors.ofCredentials(e);
+        }
+        try {
+            return exchange.run();
+        } catch (IOException | SdkException | UncheckedIOException | IllegalArgumentException e) {
+            if (Thread.interrupted()) throw new InterruptedException();
+            throw errors.of(e, action, path);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        transport.close();
+    }
+}
