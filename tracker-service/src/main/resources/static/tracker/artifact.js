@@ -1,4 +1,4 @@
-// One artifact: its tags with their rollouts, its readers, and its versions.
+// One artifact: its tags with their rollouts, its readers, its archives, and its versions.
 
 import { CopyButton } from '/kit/copy.js';
 import { shellWord } from '/kit/format.js';
@@ -9,6 +9,7 @@ import { Card, ViewHeader } from '/kit/shell.js';
 import { Empty } from '/kit/status.js';
 import { removeArtifact } from './actions.js';
 import { statusOf, token } from './api.js';
+import { Archives } from './archives.js';
 import { versionColumns } from './artifacts.js';
 import { describeLength, ListTable, Pending, useList } from './list.js';
 import { Readers } from './readers.js';
@@ -60,6 +61,7 @@ export function ArtifactView({ owner, name }) {
       />
     <//>
     ${token.value && html`<${Readers} owner=${owner} name=${name} />`}
+    <${Archives} owner=${owner} name=${name} />
     <${Card} title="Versions" flush>
       <${ListTable}
         label="Versions"

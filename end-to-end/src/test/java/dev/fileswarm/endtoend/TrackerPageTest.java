@@ -212,7 +212,16 @@ class TrackerPageTest {
         browser.click(ROW + " a", "ann/manual");
         browser.await(ROW, "第一版 <i>draft</i>");
         browser.await(ROW, "No subscribers");
+        ann.run(
+                        "subscribe",
+                        "ann/manual",
+                        "--archive",
+                        "--into",
+                        network.folder("archive").toString())
+                .expect(0);
+        browser.await(".card", "ann has v1");
         browser.assertPresentable("artifact");
+        ann.run("unsubscribe", "ann/manual").expect(0);
 
         browser.click("button", "Remove");
         browser.confirm("Remove");
