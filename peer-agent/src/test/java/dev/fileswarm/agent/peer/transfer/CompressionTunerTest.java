@@ -11,6 +11,7 @@ class CompressionTunerTest {
     private final CompressionTuner tuner = new CompressionTuner(0);
     private int shrinkFactor = 3;
     private double compressBytesPerSecond = 400e6;
+    private double diskBytesPerSecond = Double.POSITIVE_INFINITY;
     private long wireBytes;
     private long nowNanos;
     private long busyNanos;
@@ -28,7 +29,8 @@ class CompressionTunerTest {
             wireBytes += FRAME_BYTES / (tuner.compresses() ? shrinkFactor : 1);
             long workNanos = tuner.compresses() ? (long) (FRAME_BYTES * 1e9 / compressBytesPerSecond) : 0;
             long wireNanos = (long) (FRAME_BYTES * 1e9 / linkBytesPerSecond / (tuner.compresses() ? shrinkFactor : 1));
-            long frameNanos = Math.max(workNanos, wireNanos);
+            long diskNanos = (long) (FRAME_BYTES * 1e9 / diskBytesPerSecond);
+            long frameNanos = Math.max(Math.max(workNanos, wireNanos), diskNanos);
             busyNanos += workNanos;
             nowNanos += frameNanos;
             if (tuner.compresses()) compressedNanos += frameNanos;
@@ -102,5 +104,12 @@ class CompressionTunerTest {
         assertThat(tuner.compresses()).isTrue();
 
         assertThat(compressedShare(3000e6, 5)).isLessThan(0.15);
+    }
+
+    @Test
+    void it_sends_raw_blocks_when_the_disk_of_the_receiver_is_the_limit() {
+        diskBytesPerSecond = 100e6;
+
+        assertThat(compressedShare(1.25e9)).isLessThan(0.1);
     }
 }
