@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.cli.command.help;
 
 import dev.fileswarm.agent.cli.values.Synopsis;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -19,16 +20,17 @@ final class CommandReference {
 
             # Commands
 
-            `fileswarm help COMMAND` prints the same text. See also the [conventions](command-line.md) of all commands, their
+            `fileswarm help COMMAND` adds notes and examples. See also the [conventions](command-line.md) of all commands, their
             [JSON output](json.md) and their [errors](errors.md).
 
             | Topic | Commands |
             |---|---|
             """.formatted(REGENERATE);
 
-    private static final Pattern CODE_OR_PROSE = Pattern.compile("(?m)(^ .*\n)+|(^\\S.*\n)+");
-
     private final StringBuilder page = new StringBuilder(OPENING);
+
+    /** The first command that has each option, by the option's label and meaning. */
+    private final Map<List<String>, String> firstCommands = new HashMap<>();
 
     private CommandReference() {}
 
@@ -38,11 +40,11 @@ final class CommandReference {
             reference.row(
                     topic.summary(),
                     topic.commands(program).stream()
-                            .map(command -> "[%1$s](#%1$s)".formatted(command.name()))
+                            .map(command -> link(command.name()))
                             .collect(Collectors.joining(", ")));
         }
         reference.block("## Global options");
-        reference.table("Option", program.options());
+        reference.table(own(program.options()));
         for (HelpTopic topic : HelpTopic.values()) {
             reference.block("## " + topic.summary());
             topic.commands(program).forEach(reference::command);
@@ -55,31 +57,36 @@ final class CommandReference {
         block(prose(HelpPage.plain(command.usageMessage().description())) + ".");
         if (LauncherWord.of(command.name()).isEmpty()) block("Usage: `" + Synopsis.of(command) + "`");
         for (String alias : command.aliases()) block("Alias: `" + alias + "`");
-        table("Argument", command.positionalParameters());
-        table("Option", command.options());
-        footer(command);
+        List<ArgSpec> described = new ArrayList<>(own(command.positionalParameters()));
+        Map<String, List<String>> repeated = new LinkedHashMap<>();
+        for (OptionSpec option : own(command.options())) {
+            String first = firstCommands.putIfAbsent(List.of(label(option), meaning(option)), command.name());
+            if (first == null) described.add(option);
+            else repeated.computeIfAbsent(first, _ -> new ArrayList<>()).add("`" + option.longestName() + "`");
+        }
+        table(described);
+        repeated.forEach(
+                (first, names) -> block("Options as for " + link(first) + ": " + String.join(", ", names) + "."));
     }
 
-    /** As in the help, indented lines are kept as they are, and other lines are prose. */
-    private void footer(CommandSpec command) {
-        String footer = Stream.of(command.usageMessage().footer())
-                .map(HelpPage::plain)
-                .collect(Collectors.joining("\n", "", "\n"));
-        CODE_OR_PROSE
-                .matcher(footer)
-                .results()
-                .map(MatchResult::group)
-                .forEach(lines ->
-                        block(lines.startsWith(" ") ? "```\n" + lines.indent(-2) + "```" : prose(lines.strip())));
-    }
-
-    private void table(String title, List<? extends ArgSpec> arguments) {
-        List<? extends ArgSpec> own = arguments.stream()
+    private static <T extends ArgSpec> List<T> own(List<T> arguments) {
+        return arguments.stream()
                 .filter(argument -> !argument.hidden() && !argument.inherited())
                 .toList();
-        if (own.isEmpty()) return;
-        block("| " + title + " | Meaning |\n|---|---|");
-        for (ArgSpec argument : own) row("`" + label(argument) + "`", prose(HelpPage.plain(argument.description())));
+    }
+
+    private void table(List<? extends ArgSpec> arguments) {
+        if (arguments.isEmpty()) return;
+        block("| Argument | Meaning |\n|---|---|");
+        for (ArgSpec argument : arguments) row("`" + label(argument) + "`", meaning(argument));
+    }
+
+    private static String meaning(ArgSpec argument) {
+        return prose(HelpPage.plain(argument.description()));
+    }
+
+    private static String link(String command) {
+        return "[%1$s](#%1$s)".formatted(command);
     }
 
     private static String label(ArgSpec argument) {
