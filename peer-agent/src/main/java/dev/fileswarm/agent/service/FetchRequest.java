@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,13 @@ public sealed interface FetchRequest {
     /** The path of the finished file or folder. */
     default Path target() {
         return folderPath().resolve(fileName());
+    }
+
+    /** The reference of the version if a subscription downloads it. Only subscriptions ask for hard links. */
+    default Optional<String> subscribedVersion() {
+        return this instanceof Tree version && version.tree().hardLinks() != null
+                ? Optional.of(version.tree().reference())
+                : Optional.empty();
     }
 
     /** What an earlier run left of the download. */

@@ -63,11 +63,11 @@ final class JobTable {
         this.maxFinished = maxFinished;
     }
 
-    /** Loads the jobs of earlier runs, and forgets finished jobs whose target is gone. */
+    /** Loads the jobs of earlier runs, and forgets the finished jobs of subscriptions and of targets that are gone. */
     synchronized void restore() {
         for (JobRecord stored : store.loadAll()) {
             Path target = stored.request().target();
-            if (stored.state() == JobState.FINISHED && !Files.exists(target)) {
+            if (stored.state() == JobState.FINISHED && (isOfSubscription(stored.request()) || !Files.exists(target))) {
                 store.delete(stored.request());
                 continue;
             }
@@ -168,7 +168,7 @@ final class JobTable {
         job.end(outcome);
         switch (job.state()) {
             case FINISHED -> {
-                if (job.isForeground()) { // its caller gets the result
+                if (job.isForeground() || isOfSubscription(job.request())) { // the caller reports the result
                     remove(job);
                 } else {
                     store.save(job.toRecord());
@@ -205,6 +205,11 @@ final class JobTable {
         mode = Mode.CLOSED;
         jobs.values().forEach(Job::stop);
         return all();
+    }
+
+    /** After a restart of the agent, such a job runs in the background. */
+    private static boolean isOfSubscription(FetchRequest request) {
+        return request.subscribedVersion().isPresent();
     }
 
     @GuardedBy("this")

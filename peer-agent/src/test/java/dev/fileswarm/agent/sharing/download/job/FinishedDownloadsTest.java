@@ -7,8 +7,11 @@ import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,37 @@ class FinishedDownloadsTest {
         }
 
         assertThat(table.all()).extracting(job -> job.request().fileName()).containsExactly("first");
+    }
+
+    @Test
+    void a_subscriptions_download_that_was_restarted_after_a_kill_leaves_no_entry() throws Exception {
+        table.becomeLongLived();
+        table.saveForeground(table.joinOrAdd(subscribed()).job());
+        JobTable next = new JobTable(store);
+        next.restore();
+
+        Job restarted = next.add(next.all().getFirst().request(), Job.Origin.BACKGROUND);
+        next.end(restarted, new JobOutcome.Completed(new JobResult(null, true)));
+
+        assertThat(next.all()).isEmpty();
+        assertThat(store.loadAll()).isEmpty();
+    }
+
+    @Test
+    void such_an_entry_of_an_earlier_release_is_dropped() throws Exception {
+        Files.createDirectory(subscribed().target());
+        store.save(new JobRecord(subscribed(), JobState.FINISHED, null, true));
+
+        table.restore();
+
+        assertThat(table.all()).isEmpty();
+    }
+
+    private FetchRequest subscribed() {
+        TreeRequest tree = new TreeRequest(
+                "id", "anna/model", 3, 5, 1, null, List.of(), List.of(), false, new TreeRequest.HardLinks(null), null);
+        FetchRequest file = request("v3");
+        return new FetchRequest.Tree(file.content(), tree, file.destination(), file.options());
     }
 
     private Job finish(String name) throws AgentException {
