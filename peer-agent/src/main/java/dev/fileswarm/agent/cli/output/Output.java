@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.output;
 
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
@@ -10,6 +11,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 
 /**
  * Where a command prints. Answers go to stdout, everything else to stderr. With {@code --json}, stdout holds JSON lines and
@@ -26,9 +28,10 @@ public final class Output {
     private final Screen outScreen;
     private final Screen errScreen;
     private final ProgressLine progressLine;
-    private final StepMeter meter = new StepMeter(System::nanoTime);
+    private final ProgressLog progressLog;
+    private final StepMeter meter;
 
-    private Output(Surroundings surroundings, GlobalOptions options) {
+    private Output(Surroundings surroundings, GlobalOptions options, LongSupplier nanos) {
         boolean isChatty = !options.json && !options.quiet;
         this.out = surroundings.out();
         this.err = surroundings.err();
@@ -40,10 +43,16 @@ public final class Output {
         this.outScreen = Screen.ofOut(surroundings);
         this.errScreen = Screen.ofErr(surroundings);
         this.progressLine = new ProgressLine(err, errScreen::columns);
+        this.progressLog = new ProgressLog(nanos);
+        this.meter = new StepMeter(nanos);
     }
 
     public static Output of(Surroundings surroundings, GlobalOptions options) {
-        return new Output(surroundings, options);
+        return of(surroundings, options, System::nanoTime);
+    }
+
+    public static Output of(Surroundings surroundings, GlobalOptions options, LongSupplier nanos) {
+        return new Output(surroundings, options, nanos);
     }
 
     public boolean isJson() {
@@ -53,6 +62,11 @@ public final class Output {
     /** Whether the answer may be made nice for the eyes; a program gets all of it, as with {@code --quiet}. */
     public boolean isForPerson() {
         return isForPerson;
+    }
+
+    /** Whether stdout gets the stable text that scripts read. */
+    public boolean isPipedText() {
+        return !isForPerson && !json;
     }
 
     /** The width of the terminal on stdout; {@link Integer#MAX_VALUE} for a pipe. */
@@ -137,11 +151,21 @@ public final class Output {
         event("result", fields);
     }
 
-    /** Draws over the current line of the terminal, where there is one; an empty text clears it. */
+    /** Draws over the current line of the terminal, or logs the text without one. An empty text ends the task. */
     public synchronized void progress(String text) {
-        if (!progress) return;
-        if (text.isEmpty()) progressLine.erase();
-        else progressLine.draw(_ -> text);
+        if (text.isEmpty()) {
+            progressLog.endTask();
+            if (progress) progressLine.erase();
+        } else if (progress) {
+            progressLine.draw(_ -> text);
+        } else {
+            logProgress(text);
+        }
+    }
+
+    /** Prints the text as a note if the task has gone long without one. */
+    public synchronized void logProgress(String text) {
+        if (!json && progressLog.tick()) note(Printable.of(text));
     }
 
     /** Draws the lines that {@code layout} returns for the available cells, which no line may exceed. */
@@ -166,6 +190,7 @@ public final class Output {
 
     synchronized void progress(ProgressBar bar) {
         if (progress) progressLine.draw(bar::layout);
+        else logProgress(bar.text());
     }
 
     /** Ends the command where its answer did not get out, before something is done that relies on it. */

@@ -26,8 +26,17 @@ record ProgressBar(String label, long doneBytes, long totalBytes, List<String> d
         return Sizes.of(doneBytes) + " of " + Sizes.of(totalBytes);
     }
 
+    /** The figures without the bar, for a log. */
+    String text() {
+        return (label.isEmpty() ? "" : label + ", ") + (int) (share() * 100) + "%, " + String.join(", ", details);
+    }
+
+    private double share() {
+        return totalBytes == 0 ? 1 : Math.clamp((double) doneBytes / totalBytes, 0, 1);
+    }
+
     String layout(int cells) {
-        double share = totalBytes == 0 ? 1 : Math.clamp((double) doneBytes / totalBytes, 0, 1);
+        double share = share();
         // The bar's size depends on the window alone, so it does not jump as the details change.
         int barCells = Math.clamp(cells / COLUMNS_PER_BAR_CELL, MIN_BAR_CELLS, MAX_BAR_CELLS);
         int filled = (int) (share * barCells);

@@ -1,16 +1,20 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,8 +35,12 @@ final class RolloutDisplay {
     private @Nullable Object printedSummary;
 
     RolloutDisplay(Invocation invocation) {
-        this.output = invocation.output();
-        this.quiet = invocation.options().quiet;
+        this(invocation.output(), invocation.options().quiet);
+    }
+
+    RolloutDisplay(Output output, boolean quiet) {
+        this.output = output;
+        this.quiet = quiet;
     }
 
     /** Shows the newest state of a rollout that is being followed. */
@@ -141,6 +149,21 @@ final class RolloutDisplay {
         String phase = snapshot.rollout().phase();
         if (!phase.equals(printedSummary)) output.line(snapshot.headline());
         printedSummary = phase;
+        logSlowest(snapshot);
+    }
+
+    /** One line stands for a fleet of any size. */
+    private void logSlowest(RolloutSnapshot snapshot) {
+        record Busy(PeerName peer, StepProgress step) {}
+        List<Busy> busy = snapshot.subscribers().stream()
+                .filter(Subscriber::online)
+                .flatMap(one -> one.activity().map(step -> new Busy(one.peer(), step)).stream())
+                .toList();
+        if (busy.isEmpty()) return;
+        Busy slowest = Collections.max(
+                busy, Comparator.comparingLong(one -> one.step().secondsLeft().orElse(0)));
+        String among = busy.size() == 1 ? "" : " (the slowest of " + busy.size() + ")";
+        output.logProgress(slowest.peer() + ": " + ProgressText.of(slowest.step()) + among);
     }
 
     private boolean isNew(Subscriber subscriber, Object shown) {
