@@ -42,6 +42,12 @@ public final class Holes {
         return hole != null && offset + lengthBytes <= hole.getValue();
     }
 
+    public long totalBytes() {
+        return ends.entrySet().stream()
+                .mapToLong(hole -> hole.getValue() - hole.getKey())
+                .sum();
+    }
+
     /** Adds the knowledge of these holes to a reader of the file. */
     public BlockReader addTo(BlockReader reader) {
         return new BlockReader() {

@@ -21,5 +21,10 @@ public record SnapshotTarget(Path root, Path identities, Base base) {
 
         /** Creates a hard link to an intact file with the entry's path and mode and this content, and returns the identity to record. */
         Optional<FileIdentity> tryLink(TreeEntry.File entry, Digest contentRoot, Path link) throws IOException;
+
+        /** Whether {@link #tryLink} can succeed for an entry whose content is not known yet. */
+        default boolean mayLink(TreeEntry.File entry) {
+            return false;
+        }
     }
 }

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,8 +51,24 @@ final class SnapshotWriter implements Closeable {
         this.identities = FileIdentityTable.open(target.identities());
     }
 
+    /** Writes the snapshot by running the pass that feeds this writer. Returns the number of bytes read. */
+    long write(TreeIndex draft, BodyHashing pass) throws IOException, InterruptedException {
+        SnapshotSpace space = new SnapshotSpace(source, target, draft);
+        space.require();
+        try {
+            createSkeleton(draft);
+            long bytesRead = pass.run();
+            writeback.await(); // reports the write errors that a later sync would miss
+            return bytesRead;
+        } catch (IOException e) {
+            throw space.explain(e);
+        } catch (UncheckedIOException e) {
+            throw space.explain(Objects.requireNonNull(e.getCause()));
+        }
+    }
+
     /** Creates the entries that have no bytes in the body: folders, links and empty files. */
-    void createSkeleton(TreeIndex index) throws IOException, InterruptedException {
+    private void createSkeleton(TreeIndex index) throws IOException, InterruptedException {
         if (source.isFolder()) Files.createDirectory(target.root());
         for (TreeEntry entry : index.entries()) {
             if (Thread.interrupted()) throw new InterruptedException("writing " + target.root());
@@ -156,11 +174,6 @@ final class SnapshotWriter implements Closeable {
 
     private Path locate(TreeEntry entry) {
         return source.isFolder() ? target.root().resolve(entry.path()) : target.root();
-    }
-
-    /** Reports the write errors that a later sync would miss. */
-    void finish() throws IOException {
-        writeback.await();
     }
 
     @Override

@@ -145,10 +145,9 @@ public final class TreeScanner {
                 ScanSummary summary = listing.review(draft);
                 Thread.sleep(listing.timestamps().delay(Instant.now()));
                 SourceFiles files = new SourceFiles(source, identities);
-                if (snapshot != null) snapshot.createSkeleton(draft);
                 ScanOutputs outputs = new ScanOutputs(blockHashes, fileRoots, cuts, snapshot);
-                long bytesRead = new BodyHashing(draft, files, outputs, previous, progress).run();
-                if (snapshot != null) snapshot.finish();
+                BodyHashing pass = new BodyHashing(draft, files, outputs, previous, progress);
+                long bytesRead = snapshot == null ? pass.run() : snapshot.write(draft, pass);
                 ContentId cutList = cuts == null ? null : cuts.finish(draft).orElse(null);
                 Manifest manifest = blockHashes.computeManifest(draft.body().layout(), progress.as("indexing"));
                 identities.sync();

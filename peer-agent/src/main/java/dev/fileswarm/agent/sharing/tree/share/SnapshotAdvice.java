@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -11,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/** Tells a publisher that overwrites its weights that deltas need the previous version. */
+/** Tells a publisher when to push with a snapshot, and when without. */
 final class SnapshotAdvice {
     /** Other large files mostly keep whole pieces, which receivers reuse without a delta. */
     private static final List<String> WEIGHTS =
@@ -35,6 +37,17 @@ final class SnapshotAdvice {
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty(); // the previous version was withdrawn meanwhile
         }
+    }
+
+    /** Adds the ways around a home that has no room for a snapshot. */
+    static StoreException withAlternatives(StoreException failure) {
+        if (failure.kind() != StoreException.Kind.DISK_FULL) return failure;
+        Advice advice = failure.advice()
+                .and("; or push without --snapshot; or delete an old snapshot that \"")
+                .command("shares")
+                .and("\" lists: ")
+                .command("withdraw NAME:VERSION");
+        return new StoreException(failure.kind(), failure.path(), failure.problem(), advice);
     }
 
     private static boolean isOverwrittenWeights(EntryPair pair) {

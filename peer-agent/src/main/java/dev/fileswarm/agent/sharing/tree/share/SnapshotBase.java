@@ -34,11 +34,21 @@ final class SnapshotBase implements SnapshotTarget.Base, Closeable {
 
     @Override
     public Optional<FileIdentity> tryLink(TreeEntry.File entry, Digest contentRoot, Path link) throws IOException {
+        Optional<TreeEntry.File> earlier =
+                findSimilar(entry).filter(file -> file.content().root().equals(contentRoot));
+        return earlier.isPresent() ? lease.copy().tryLink(earlier.get(), link) : Optional.empty();
+    }
+
+    @Override
+    public boolean mayLink(TreeEntry.File entry) {
+        return findSimilar(entry).isPresent();
+    }
+
+    private Optional<TreeEntry.File> findSimilar(TreeEntry.File entry) {
         if (lease.copy().index().find(entry.path()).orElse(null) instanceof TreeEntry.File earlier
                 && earlier.sizeBytes() == entry.sizeBytes()
-                && earlier.isExecutable() == entry.isExecutable()
-                && earlier.content().root().equals(contentRoot)) {
-            return lease.copy().tryLink(earlier, link);
+                && earlier.isExecutable() == entry.isExecutable()) {
+            return Optional.of(earlier);
         }
         return Optional.empty();
     }

@@ -82,7 +82,7 @@ public final class TreePublisher {
             TreeMetadata previous = trees.metadataAt(source).orElse(null);
             boolean isMoved = request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
             ScanResult scan = request.snapshot() && !isMoved
-                    ? scanWithSnapshot(source, target, options, folder, previous, progress)
+                    ? scanWithSnapshot(source, target, options, folder, previous, progress.as("hashing and copying"))
                     : TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
             ScanSummary summary = scan.summary();
             String warning = shrinkGuard.check(request, summary);
@@ -123,6 +123,8 @@ public final class TreePublisher {
                     warning);
         } catch (ScanException e) {
             throw TreeProblems.of(e);
+        } catch (StoreException e) {
+            throw request.snapshot() && !request.move() ? SnapshotAdvice.withAlternatives(e) : e;
         } finally {
             if (!isAdded) SharedTrees.delete(folder);
         }

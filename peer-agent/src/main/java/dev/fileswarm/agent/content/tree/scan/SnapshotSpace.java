@@ -1,0 +1,82 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.hash.Holes;
+import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+/** Compares a snapshot with the space that its disk has before the copying starts. */
+final class SnapshotSpace {
+    /** Other file systems may compress or deduplicate, so only writing shows what fits. */
+    private static final Set<String> UNCOMPRESSED = Set.of("ext2", "ext3", "ext4", "xfs", "tmpfs");
+
+    private final Source source;
+    private final SnapshotTarget target;
+    private final TreeIndex draft;
+    private final Path folder;
+    private final FileStore disk;
+    private final long freeBytes;
+
+    SnapshotSpace(Source source, SnapshotTarget target, TreeIndex draft) throws IOException {
+        this.source = source;
+        this.target = target;
+        this.draft = draft;
+        this.folder = target.root().resolveSibling(".").normalize();
+        this.disk = Files.getFileStore(folder);
+        this.freeBytes = disk.getUsableSpace();
+    }
+
+    /** Fails only if the snapshot cannot fit, even in the blocks that are reserved for root. */
+    void require() throws IOException {
+        long maxBytes = disk.getUnallocatedSpace();
+        if (draft.totalFileBytes() <= maxBytes || disk.getTotalSpace() == 0 || !UNCOMPRESSED.contains(disk.type()))
+            return;
+        long neededBytes = minimumBytes();
+        if (neededBytes > maxBytes)
+            throw new StoreException(
+                    StoreException.Kind.DISK_FULL,
+                    folder,
+                    "not enough space for a snapshot in " + folder + sizes("at least", neededBytes),
+                    "free some space");
+    }
+
+    /** Adds the sizes to a failure that a full disk has caused. */
+    IOException explain(IOException failure) {
+        if (failure instanceof ScanException) return failure;
+        StoreException known = StoreException.of(failure, "write the snapshot in", folder);
+        if (known.kind() != StoreException.Kind.DISK_FULL) return failure;
+        return new StoreException(
+                known.kind(), folder, known.problem() + sizes("up to", draft.totalFileBytes()), known.advice());
+    }
+
+    private String sizes(String bound, long neededBytes) {
+        return " (" + bound + " " + PlainFiles.size(neededBytes) + " needed, " + PlainFiles.size(freeBytes) + " free)";
+    }
+
+    private long minimumBytes() throws IOException {
+        long bytes = 0;
+        for (TreeEntry.File file : draft.files()) {
+            if (file.sizeBytes() == 0 || target.base().mayLink(file)) continue;
+            Path original = source.locate(file.path());
+            // The first file stands for the small ones, of which there may be millions.
+            if ((bytes == 0 || file.isLarge()) && canClone(original)) return 0;
+            bytes += file.sizeBytes() - Holes.of(original, file.sizeBytes()).totalBytes();
+        }
+        return bytes;
+    }
+
+    private boolean canClone(Path original) throws IOException {
+        Path probe = folder.resolve("clone-probe");
+        try {
+            return Clones.tryClone(original, probe);
+        } finally {
+            Files.deleteIfExists(probe);
+        }
+    }
+}
