@@ -55,7 +55,7 @@ public final class SharesCommand extends Command {
         }
         table.print("nothing is shared");
         if (!changed.isEmpty() && output().isForPerson())
-            output().note("a changed copy serves only its unchanged parts; push or get it again");
+            output().note("a changed copy serves only its unchanged files; push or get it again");
         boolean isServing = BackgroundAgent.running(home()).isPresent();
         if (!isServing && !items.isEmpty()) output().note("the agent is not running, so nothing is served right now");
         output().result(Map.of("count", items.size(), "serving", isServing));

@@ -328,7 +328,7 @@ public final class SharedTrees implements AutoCloseable {
         tellPublisher(
                 tree.copy(),
                 "has changed at " + changedPath
-                        + " (only its unchanged parts are served; push it again to share it as it is now)",
+                        + " (only its unchanged files are served; push it again to share it as it is now)",
                 /* partly= */ true);
     }
 

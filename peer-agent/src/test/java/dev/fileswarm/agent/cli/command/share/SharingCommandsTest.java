@@ -133,7 +133,7 @@ class SharingCommandsTest {
         StringBuilder inbox = new StringBuilder();
         Await.until(() -> !inbox.append(terminal.run("inbox").out()).isEmpty());
 
-        assertThat(inbox).contains("dora/site:v1 has changed at \"page\" (only its unchanged parts");
+        assertThat(inbox).contains("dora/site:v1 has changed at \"page\" (only its unchanged files");
         assertThat(terminal.run("shares").out()).contains("dora/site:v1  changed");
         assertThat(dora.run("shares").out()).contains("dora/site:v1  pushed");
         assertThat(dora.run("shares", "--json").out()).contains("\"kind\":\"pushed\"", "\"changed\":true");
