@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ import java.util.List;
  * @param waitingFor why nothing comes; null while something does
  * @param problem why it failed; null where it did not
  * @param report what it came to; null before its end, and after a restart of the agent
+ * @param reference the version that a subscription downloads; null for any other download
  */
 public record DownloadStatus(
         String name,
@@ -26,7 +28,8 @@ public record DownloadStatus(
         List<PeerShare> peers,
         String waitingFor,
         String problem,
-        FetchReport report) {
+        FetchReport report,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String reference) {
     public static final String RUNNING = "running";
     public static final String PAUSED = "paused";
     public static final String FAILED = "failed";

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import java.util.List;
  * @param state as in {@link DownloadStatus}
  * @param bytesPerSecond smoothed; 0 where nothing comes
  * @param bounds at least one; the first bounds it now, the others would else, or will before the end
+ * @param reference as in {@link DownloadStatus}
  */
 public record WhyReport(
         String name,
@@ -18,7 +20,8 @@ public record WhyReport(
         long bytes,
         long totalBytes,
         long bytesPerSecond,
-        List<Bound> bounds) {
+        List<Bound> bounds,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String reference) {
     public static WhyReport of(DownloadStatus status, List<Finding> findings) {
         return new WhyReport(
                 status.name(),
@@ -28,6 +31,7 @@ public record WhyReport(
                 status.bytes(),
                 status.totalBytes(),
                 status.bytesPerSecond(),
-                findings.stream().map(Bound::of).toList());
+                findings.stream().map(Bound::of).toList(),
+                status.reference());
     }
 }

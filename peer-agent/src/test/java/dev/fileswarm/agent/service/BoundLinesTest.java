@@ -21,7 +21,8 @@ class BoundLinesTest {
     }
 
     private static String text(Bound bound) {
-        return BoundLines.of(new WhyReport("a b.iso", "/in", CONTENT.toString(), "running", 1, 2, 0, List.of(bound)))
+        return BoundLines.of(
+                        new WhyReport("a b.iso", "/in", CONTENT.toString(), "running", 1, 2, 0, List.of(bound), null))
                 .getFirst()
                 .text();
     }

@@ -19,12 +19,21 @@ final class Bottlenecks {
 
     /** One sentence per bottleneck, the current one first. */
     static List<Advice> of(WhyReport report) {
-        Advice resume =
-                Advice.ofCommand("resume " + ContentId.parse(report.content()).shortForm());
-        return report.bounds().stream().map(bound -> explain(bound, resume)).toList();
+        return report.bounds().stream().map(bound -> explain(bound, report)).toList();
     }
 
-    private static Advice explain(Bound bound, Advice resume) {
+    /** The sentences, for stderr, of the bottlenecks whose piped text does not say what to do. */
+    static List<Advice> notesForPipe(WhyReport report) {
+        return report.bounds().stream()
+                .filter(bound ->
+                        bound.bound().equals(Bound.LINK) || bound.bound().equals(Bound.NO_HOLDER))
+                .map(bound -> explain(bound, report))
+                .toList();
+    }
+
+    private static Advice explain(Bound bound, WhyReport report) {
+        Advice resume =
+                Advice.ofCommand("resume " + ContentId.parse(report.content()).shortForm());
         return switch (bound.bound()) {
             case Bound.FINISHED -> Advice.of("the download is complete");
             case Bound.PARTIAL ->
@@ -42,7 +51,9 @@ final class Bottlenecks {
             case Bound.NO_SOURCE -> Advice.of("no peer with this file is reachable" + reason(bound));
             case Bound.REACHING -> Advice.of("the download is starting: " + bound.why());
             case Bound.NO_MANIFEST -> Advice.of("the download is starting: waiting for the chunk hashes");
-            case Bound.NO_HOLDER -> Advice.of("no connected peer has " + chunks(bound));
+            case Bound.NO_HOLDER ->
+                Advice.of("no connected peer has " + chunks(bound)
+                        + "; start the agent on a machine that has a complete copy");
             case Bound.SILENT ->
                 Advice.of("no data from " + listed(bound.peers(), bound.peers().size()) + " for "
                         + Math.round(bound.seconds()) + " s; retrying and looking for other peers");
@@ -63,8 +74,10 @@ final class Bottlenecks {
                         + millis(bound) + ")");
             case Bound.LINK ->
                 Advice.of(String.join(", ", bound.peers()) + " is the only source and sends " + rate(bound)
-                        + (bound.seconds() == 0 ? "" : " (latency " + millis(bound) + ")")
-                        + "; the limit is the network or the sender");
+                                + (bound.seconds() == 0 ? "" : " (latency " + millis(bound) + ")")
+                                + "; the limit is the network or the sender; check for an upload limit on "
+                                + String.join(", ", bound.peers()) + ": ")
+                        .commandForOthers("limit");
             case Bound.EVERYBODY_BUSY -> Advice.of(busy(bound));
             case Bound.SITE_LINE ->
                 Advice.of("the line into site " + bound.why() + ", or the senders beyond it ("

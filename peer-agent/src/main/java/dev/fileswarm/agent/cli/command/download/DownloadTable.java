@@ -20,13 +20,14 @@ public final class DownloadTable {
     static void show(Output output, List<DownloadStatus> downloads, String whenEmpty) {
         Table table = new Table(output, "download", "FILE", "STATE", "DONE", "SIZE", "SPEED", "LEFT", "")
                 .optional("LEFT", "SIZE", "SPEED");
-        Map<String, Long> countByName =
-                downloads.stream().collect(Collectors.groupingBy(DownloadStatus::name, Collectors.counting()));
+        Map<String, Long> countByName = downloads.stream()
+                .collect(Collectors.groupingBy(download -> name(download).on(output), Collectors.counting()));
         for (DownloadStatus download : downloads) {
-            boolean needsPath = output.isForPerson() && countByName.getOrDefault(download.name(), 0L) > 1;
+            String name = name(download).on(output);
+            boolean needsPath = output.isForPerson() && countByName.getOrDefault(name, 0L) > 1;
             table.add(
                     RecordFields.of(download),
-                    needsPath ? Path.of(download.folder(), download.name()).toString() : download.name(),
+                    needsPath ? Path.of(download.folder(), download.name()).toString() : name,
                     download.state(),
                     percent(download),
                     Sizes.of(download.totalBytes()),
@@ -35,6 +36,11 @@ public final class DownloadTable {
                     output.wording(remark(download), pipedRemark(download)));
         }
         table.print(whenEmpty);
+        downloads.forEach(download -> name(download).noteIfPiped(output));
+    }
+
+    private static DownloadName name(DownloadStatus download) {
+        return new DownloadName(download.name(), download.reference());
     }
 
     /** In one line, for where a table has no room. */
@@ -43,8 +49,8 @@ public final class DownloadTable {
         String left = download.secondsLeft() == null ? "" : "  " + Sizes.time(download.secondsLeft()) + " left";
         String state = download.state().equals(DownloadStatus.RUNNING) ? "" : "  " + download.state();
         String remark = remark(download);
-        return download.name() + "  " + percent(download) + " of " + Sizes.of(download.totalBytes()) + speed + left
-                + state + (remark.isEmpty() ? "" : "  " + remark);
+        return name(download).forPerson() + "  " + percent(download) + " of " + Sizes.of(download.totalBytes()) + speed
+                + left + state + (remark.isEmpty() ? "" : "  " + remark);
     }
 
     /** How far it had come when something was done to it; what it does from now on is not known yet. */
@@ -52,7 +58,8 @@ public final class DownloadTable {
         String problem = download.problem() == null
                 ? ""
                 : output.wording("; last error: ", "; it had failed: ") + download.problem();
-        return download.name() + " at " + percent(download) + " of " + Sizes.of(download.totalBytes()) + problem;
+        return name(download).on(output) + " at " + percent(download) + " of " + Sizes.of(download.totalBytes())
+                + problem;
     }
 
     private static String percent(DownloadStatus download) {

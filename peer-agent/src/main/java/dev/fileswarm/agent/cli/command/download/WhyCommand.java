@@ -9,7 +9,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BoundLines;
-import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.WhyReport;
 import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
@@ -40,50 +40,58 @@ public final class WhyCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        List<String> chosen = files.stream().map(surroundings()::absoluteIfPath).toList();
-        List<WhyReport> reports = HomeState.read(
-                home(), agent -> agent.downloads().why(chosen), store -> StoredDownloads.why(store, chosen));
-        List<SubscriptionStatus> waiting = chosen.isEmpty() ? waitingSubscriptions() : List.of();
-        if (reports.isEmpty() && (waiting.isEmpty() || !output().isForPerson())) output().done("no downloads");
+        List<StalledSubscription> stalled = stalledSubscriptions();
+        List<WhyReport> reports = reportsBeside(stalled);
+        if (reports.isEmpty() && (stalled.isEmpty() || !output().isForPerson())) output().done("no downloads");
         reports.forEach(this::show);
-        waiting.forEach(this::showWaiting);
+        stalled.forEach(subscription -> subscription.show(output()));
         output().result(Map.of("count", reports.size()));
         return ExitStatus.OK;
     }
 
-    /** A subscription has no download to report on until it has the version's index. */
-    private List<SubscriptionStatus> waitingSubscriptions() throws IOException, AgentException, InterruptedException {
+    private List<StalledSubscription> stalledSubscriptions() throws IOException, AgentException, InterruptedException {
         List<SubscriptionStatus> all =
                 HomeState.read(home(), agent -> agent.subscriptions().list(), _ -> List.of());
-        return all.stream()
-                .filter(status ->
-                        status.wantedVersion() != null && status.progress().state() == SubscriberProgress.State.WAITING)
+        return StalledSubscription.among(all).stream()
+                .filter(subscription -> files.isEmpty() || files.stream().anyMatch(subscription::hasName))
                 .toList();
     }
 
-    private void showWaiting(SubscriptionStatus status) {
-        Advice reason = status.progress().reason() == null
-                ? Advice.of("the download is starting")
-                : status.progress().explanation();
-        output().event("waiting", Map.of("artifact", status.artifact(), "why", reason.text()));
-        String heading = status.artifact() + ": waiting for v" + status.wantedVersion();
-        if (output().isForPerson()) {
-            output().line(heading);
-            output().paragraph("  ", reason);
-        } else if (!output().isJson()) {
-            output().note(Advice.of(heading + ": ").and(reason)); // piped stdout lists only downloads
+    /** The name of a stalled subscription need not match a download. */
+    private List<WhyReport> reportsBeside(List<StalledSubscription> stalled)
+            throws IOException, AgentException, InterruptedException {
+        try {
+            return reports(files);
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.DOWNLOAD_NOT_FOUND) || stalled.isEmpty()) throw e;
+            List<String> others = files.stream()
+                    .filter(name -> stalled.stream().noneMatch(subscription -> subscription.hasName(name)))
+                    .toList();
+            return others.isEmpty() ? List.of() : reports(others);
         }
+    }
+
+    private List<WhyReport> reports(List<String> names) throws IOException, AgentException, InterruptedException {
+        List<String> chosen = names.stream().map(surroundings()::absoluteIfPath).toList();
+        return HomeState.read(
+                home(), agent -> agent.downloads().why(chosen), store -> StoredDownloads.why(store, chosen));
     }
 
     private void show(WhyReport report) {
         output().event("download", RecordFields.of(report));
         long percent = report.totalBytes() == 0 ? 100 : report.bytes() * 100 / report.totalBytes();
         String rate = report.bytesPerSecond() == 0 ? "" : ", " + Count.rate(report.bytesPerSecond());
-        output().line(report.name() + ": " + percent + " % of " + Sizes.of(report.totalBytes()) + rate);
+        DownloadName name = new DownloadName(report.name(), report.reference());
+        output().line(name.on(output()) + ": " + percent + " % of " + Sizes.of(report.totalBytes()) + rate);
         String lead = "  ";
         for (Advice bound : output().isForPerson() ? Bottlenecks.of(report) : BoundLines.of(report)) {
             output().paragraph(lead, bound);
             lead = "  also: ";
+        }
+        name.noteIfPiped(output());
+        if (output().isPipedText()) {
+            for (Advice note : Bottlenecks.notesForPipe(report))
+                output().note(Advice.of(name.forPerson() + ": ").and(note));
         }
     }
 }

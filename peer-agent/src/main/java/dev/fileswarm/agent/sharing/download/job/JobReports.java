@@ -50,7 +50,8 @@ final class JobReports {
                 progress.peers(),
                 progress.waitingFor(),
                 job.problem(),
-                job.report());
+                job.report(),
+                job.request().subscribedVersion().orElse(null));
     }
 
     /** The status of a job whose target no engine is filling. */
@@ -68,7 +69,8 @@ final class JobReports {
                 List.of(),
                 waitingFor,
                 job.problem(),
-                job.report());
+                job.report(),
+                job.request().subscribedVersion().orElse(null));
     }
 
     /**

@@ -30,12 +30,14 @@ class BottlenecksTest {
                 .endsWith(": fileswarm limit --down off");
         assertThat(explain(Bound.PAUSED, List.of(), 0)).endsWith(": fileswarm resume " + CONTENT.shortForm());
         assertThat(explain(Bound.NO_HOLDER, List.of(1, 2, 3, 4, 5, 6), 20))
-                .isEqualTo("no connected peer has chunks 1, 2, 3, 4, 5 and 15 more");
+                .isEqualTo(
+                        "no connected peer has chunks 1, 2, 3, 4, 5 and 15 more; start the agent on a machine that has a complete copy");
     }
 
     private static String explain(String kind, List<Integer> chunks, int count) {
         Bound bound = new Bound(kind, List.of("bob"), chunks, count, 1_000_000L, 2_000_000L, 50.0, 0.05, "a reason");
-        return Bottlenecks.of(new WhyReport("a.iso", "/in", CONTENT.toString(), "running", 1, 2, 0, List.of(bound)))
+        return Bottlenecks.of(
+                        new WhyReport("a.iso", "/in", CONTENT.toString(), "running", 1, 2, 0, List.of(bound), null))
                 .getFirst()
                 .text();
     }

@@ -19,7 +19,8 @@ class DownloadTableTest {
             Output.of(new CommandLineRunner(Path.of("")).surroundings(), new GlobalOptions());
 
     private static DownloadStatus download(String state, String problem) {
-        return new DownloadStatus("a.bin", "/into", "id", state, 500, 1_000, 0, null, List.of(), null, problem, null);
+        return new DownloadStatus(
+                "a.bin", "/into", "id", state, 500, 1_000, 0, null, List.of(), null, problem, null, null);
     }
 
     @Test
@@ -32,7 +33,19 @@ class DownloadTableTest {
     @Test
     void one_that_something_was_done_to_is_told_without_what_is_over() {
         DownloadStatus running = new DownloadStatus(
-                "a.bin", "/into", "id", DownloadStatus.RUNNING, 500, 1_000, 70, 7L, List.of(), "anna", null, null);
+                "a.bin",
+                "/into",
+                "id",
+                DownloadStatus.RUNNING,
+                500,
+                1_000,
+                70,
+                7L,
+                List.of(),
+                "anna",
+                null,
+                null,
+                null);
         assertThat(DownloadTable.standing(PIPE, running)).isEqualTo("a.bin at 50 % of 1000 B");
         assertThat(DownloadTable.standing(PIPE, download(DownloadStatus.FAILED, "nobody is there")))
                 .isEqualTo("a.bin at 50 % of 1000 B; it had failed: nobody is there");
@@ -54,6 +67,6 @@ class DownloadTableTest {
 
     private static DownloadStatus running(String folder, String name) {
         return new DownloadStatus(
-                name, folder, "id", DownloadStatus.RUNNING, 0, 1, 0, null, List.of(), null, null, null);
+                name, folder, "id", DownloadStatus.RUNNING, 0, 1, 0, null, List.of(), null, null, null, null);
     }
 }

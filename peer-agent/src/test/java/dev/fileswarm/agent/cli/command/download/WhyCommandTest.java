@@ -52,6 +52,9 @@ class WhyCommandTest {
         fetch();
 
         Await.until(() -> why().contains("the link to anna, which alone has what is missing"));
+        Await.until(() -> ben.run("why")
+                .err()
+                .contains("the network or the sender; check for an upload limit on anna: fileswarm limit"));
     }
 
     @Test
