@@ -88,6 +88,12 @@ class MainTest {
         assertThat(ran.err()).contains(said, "--data DIR", "--help").doesNotContain("launcher");
     }
 
+    @Test
+    void help_after_a_global_option_says_where_the_options_of_the_tracker_are() {
+        assertThat(fileswarm.run("--home", "X", "tracker", "--help").out())
+                .contains("Options: run \"fileswarm tracker --help\" without global options");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"tracker", "store", "build"})
     void words_of_the_launcher_stand_in_the_help_and_have_one(String word) {

@@ -1,11 +1,13 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.values.Synopsis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -81,7 +83,18 @@ public final class HelpText {
             page.heading("Options");
             page.options(own);
         }
-        if (LauncherWord.of(command.name()).isPresent()) return;
+        Optional<LauncherWord> otherProgram = LauncherWord.of(command.name());
+        if (otherProgram.isPresent()) {
+            if (otherProgram.get().options().equals(List.of("--help"))) return;
+            page.blank();
+            page.field(
+                    "Options",
+                    Advice.of("run \"")
+                            .command(command.name() + " --help")
+                            .and("\" without global options")
+                            .text());
+            return;
+        }
         List<String> global = command.options().stream()
                 .filter(OptionSpec::inherited)
                 .map(OptionSpec::longestName)
