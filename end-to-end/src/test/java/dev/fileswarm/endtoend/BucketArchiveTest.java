@@ -100,16 +100,19 @@ class BucketArchiveTest extends BucketScenario {
         startArchive("vault", "");
         push(1, "--wait-copies 1");
         publisher.stop();
-        String key = bucket.keys(MODEL).stream()
-                .filter(one -> one.matches(SHARD))
-                .findFirst()
-                .orElseThrow();
+        String key = shardKey();
         byte[] intact = bucket.get(key);
         bucket.put(key, random(intact.length, 99));
+        bucket.proxy.intercept((request, server) -> {
+            if (request.endsWith(key)) Thread.sleep(1_000); // so that the archive first answers BUSY
+            return server.call();
+        });
         network.peer("web");
         Running download = network.home("web")
                 .start("get", "anna/model", "--into", network.folder("got").toString());
         awaitReason("vault", key + " is missing or damaged");
+        download.await("no source online");
+        bucket.proxy.reset();
         awaitCopies(0);
         assertThat(subscribe("vault", "--wait").expect(1).err())
                 .as("a new worker knows the damage")
@@ -299,12 +302,74 @@ class BucketArchiveTest extends BucketScenario {
     }
 
     @Test
+    void doctor_names_the_artifacts_that_an_archive_does_not_serve() throws IOException {
+        Running vault = startArchive("vault", "");
+        push(1, "--readers vault --wait-copies 1");
+        run("anna", "push %s file --wait-copies 1", network.file("one.bin", 100, 1))
+                .expect(0);
+        bucket.put("store/anna/notes/todo", "x");
+        vault.stop();
+
+        startArchive("fresh", "--wait");
+        assertThat(run("fresh", "doctor").expect(0).out())
+                .contains("does not serve: anna/model\n", "not a reader")
+                .doesNotContain("all is well");
+        run("anna", "readers model add fresh").expect(0);
+        awaitArchived("fresh", "v1");
+        assertThat(run("fresh", "doctor").out()).contains("all is well");
+        run("anna", "rm file --yes").expect(0);
+        eventually(() -> assertThat(run("fresh", "doctor").out()).contains("does not serve: anna/file\n"));
+    }
+
+    @Test
+    void a_restore_reports_damage_to_the_archive() throws IOException {
+        startArchive("vault", "");
+        push(1, "--wait-copies 1");
+        String key = shardKey();
+        bucket.put(key, random(bucket.get(key).length, 99));
+        String version = bucket.url(MODEL + "versions/v1");
+
+        bucket.proxy.refuse("PUT .*/damaged/.*", 403, "AccessDenied");
+        String denied = run("anna", "import %s copy", version).expect(6).err();
+        bucket.proxy.reset();
+        String reported = run("anna", "import %s copy", version).expect(6).err();
+        assertThat(bucket.keys(MODEL + "damaged/")).containsExactly(key.replace("/objects/", "/damaged/"));
+        assertThat(denied).contains(key, "s3:PutObject").doesNotContain("within an hour");
+        assertThat(reported).contains(key, "within an hour");
+
+        subscribe("vault", "").expect(0);
+        eventually(() -> assertThat(bucket.keys(MODEL + "damaged/")).isEmpty());
+        run("anna", "import %s copy", version).expect(0);
+    }
+
+    @Test
+    void a_restore_of_an_absent_version_lists_the_others() throws IOException {
+        startArchive("vault", "");
+        push(1, "--wait-copies 1");
+        push(2, "--wait-copies 1");
+        assertThat(run("anna", "import %s copy", bucket.url(MODEL + "versions/v9"))
+                        .expect(3)
+                        .err())
+                .contains("has no v9", "v2, v1");
+    }
+
+    @Test
+    void the_versions_of_an_offline_archive_are_its_last_report() throws IOException {
+        Running vault = startArchive("vault", "");
+        push(1, "--wait-copies 1");
+        awaitArchived("vault", "v1");
+        vault.stop();
+        eventually(() -> assertThat(run("anna", "versions model").err()).contains("(offline)"));
+        assertThat(run("anna", "versions model").err()).contains("v1 (its last report, which may be out of date)");
+    }
+
+    @Test
     void an_unusable_bucket_is_refused_with_the_reason() {
         online(home("vault"), "vault");
         assertThat(run("vault", "subscribe anna/* --into %s", bucket.url("store"))
                         .expect(2)
                         .err())
-                .contains("only an archive");
+                .contains("only an archive", "subscribe 'anna/*' --archive --into " + bucket.url("store"));
         assertThat(run("vault", "subscribe anna/* --archive --into s3://no-such-bucket")
                         .expect(3)
                         .err())
@@ -320,6 +385,13 @@ class BucketArchiveTest extends BucketScenario {
         assertThat(subscribe("vault", "").expect(0).err()).contains("can only serve", "ignores conditional writes");
         bucket.proxy.refuse(".*", 400, "ExpiredToken");
         assertThat(run("vault", "doctor").expect(1).out()).contains("rejects the credentials from AWS_ACCESS_KEY_ID");
+    }
+
+    private String shardKey() {
+        return bucket.keys(MODEL).stream()
+                .filter(one -> one.matches(SHARD))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String sha256(byte[] bytes) throws NoSuchAlgorithmException {

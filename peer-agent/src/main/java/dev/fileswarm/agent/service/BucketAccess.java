@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param description names the endpoint, the region and the credentials' source
  * @param writeProblem why it cannot write there; null if it can
+ * @param unserved the artifacts there that a subscription covers, but for which the tracker gives this machine no tag
  */
 @NullMarked
-public record BucketAccess(String description, @Nullable String writeProblem) {}
+public record BucketAccess(String description, @Nullable String writeProblem, List<String> unserved) {
+    /** An earlier agent sends no list. */
+    public BucketAccess {
+        unserved = unserved == null ? List.of() : List.copyOf(unserved);
+    }
+
+    public BucketAccess withUnserved(List<String> artifacts) {
+        return new BucketAccess(description, writeProblem, artifacts);
+    }
+}

@@ -33,9 +33,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -153,7 +157,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
             throws AgentException, IOException, InterruptedException {
         requireOpen();
         try {
-            return buckets.check(prefix);
+            return buckets.check(prefix).withUnserved(unservedIn(prefix));
         } catch (AgentException e) {
             buckets.retain(list.buckets()); // the next try reads the AWS files again
             throw new AgentException(
@@ -164,6 +168,20 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                             .and("; the agent reads its variables when it starts, so after changing one: ")
                             .command("stop"));
         }
+    }
+
+    private List<String> unservedIn(BucketPath prefix) throws AgentException, IOException, InterruptedException {
+        if (!isFollowing) return List.of();
+        Set<String> served = list().stream()
+                .filter(status -> status.wantedVersion() != null)
+                .map(SubscriptionStatus::folder)
+                .collect(Collectors.toSet());
+        Set<String> unserved = new TreeSet<>();
+        for (Subscription subscription : list.all()) {
+            if (subscription.bucket().equals(Optional.of(prefix)))
+                unserved.addAll(buckets.storedArtifacts(prefix, subscription.pattern(), served));
+        }
+        return List.copyOf(unserved);
     }
 
     private void findHint(TagPattern pattern) throws IOException {

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -31,6 +32,7 @@ public final class ArchivedVersion {
     private static final Pattern ADDRESS =
             Pattern.compile("(?:.*/)?[^/]+/[^/]+/versions/v[1-9][0-9]*(-[0-9a-f]{16}\\.json)?");
     private static final int CONNECTIONS = 16;
+    private static final int MAX_NAMED_VERSIONS = 50;
 
     private final ArtifactPrefix prefix;
     private final VersionRecord record;
@@ -50,10 +52,12 @@ public final class ArchivedVersion {
             throws AgentException, IOException, InterruptedException {
         if (!ADDRESS.matcher(address.key()).matches()) return Optional.empty();
         ArtifactPrefix prefix = new ArtifactPrefix(store, address.parent().parent());
-        List<ArtifactPrefix.RecordKey> keys = prefix.records().stream()
+        List<ArtifactPrefix.RecordKey> all = prefix.records();
+        if (all.isEmpty()) return Optional.empty();
+        List<ArtifactPrefix.RecordKey> keys = all.stream()
                 .filter(key -> key.path().equals(address) || address.name().equals("v" + key.number()))
                 .toList();
-        if (keys.isEmpty()) return Optional.empty();
+        if (keys.isEmpty()) throw absent(address, all);
         if (keys.size() > 1)
             throw new AgentException(
                     ErrorCode.BAD_REFERENCE,
@@ -67,6 +71,22 @@ public final class ArchivedVersion {
                         .orElseThrow(() -> StoredObject.damaged(keys.getFirst().path()))));
     }
 
+    private static AgentException absent(BucketPath address, List<ArtifactPrefix.RecordKey> records) {
+        List<Long> numbers = records.stream()
+                .map(ArtifactPrefix.RecordKey::number)
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        String newest = numbers.stream()
+                .limit(MAX_NAMED_VERSIONS)
+                .map(number -> "v" + number)
+                .collect(Collectors.joining(", "));
+        return new AgentException(
+                ErrorCode.OBJECT_NOT_FOUND,
+                address.parent() + " has no " + address.name(),
+                "name one of " + newest + (numbers.size() > MAX_NAMED_VERSIONS ? ", or an older version" : ""));
+    }
+
     /** As its record describes it. The signature is not checked, because the cluster that knew the key may be gone. */
     public ArtifactVersion version() {
         return ArtifactVersion.of(record.version());
@@ -78,7 +98,7 @@ public final class ArchivedVersion {
         Files.deleteIfExists(file);
         try (SteadyFile out = SteadyFile.openOrCreate(file)) {
             TreeId.parse(record.version().tree()).requireWithinLimits();
-            ObjectMap map = prefix.readMap(part);
+            ObjectMap map = readMap(part);
             download(map, IntStream.range(0, map.count()), out::write);
             if (!new StreamHasher().hash(file).equals(part.content())) throw wrongMap(part);
             return TreeIndex.open(file);
@@ -97,7 +117,7 @@ public final class ArchivedVersion {
             throws AgentException, IOException, InterruptedException {
         VersionRecord.Part body = record.parts().getLast();
         if (!index.body().equals(body.content())) throw wrongMap(body);
-        ObjectMap map = prefix.readMap(body);
+        ObjectMap map = readMap(body);
         BitSet missing = new BitSet();
         BitSet objects = new BitSet();
         StreamHasher hasher = new StreamHasher();
@@ -140,11 +160,42 @@ public final class ArchivedVersion {
         ParallelRequests.forEach(
                 objects.boxed().toList(),
                 CONNECTIONS,
-                number -> prefix.object(record.scope(), map.id(number))
-                        .download(prefix.store(), (bytes, offset) -> sink.write(bytes, map.start(number) + offset)));
+                number -> download(
+                        prefix.object(record.scope(), map.id(number)),
+                        (bytes, offset) -> sink.write(bytes, map.start(number) + offset)));
+    }
+
+    private void download(StoredObject object, ObjectStore.Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        try {
+            object.download(prefix.store(), sink);
+        } catch (AgentException e) {
+            throw e.is(ErrorCode.OBJECT_DAMAGED) ? reportDamage(object) : e;
+        }
+    }
+
+    private ObjectMap readMap(VersionRecord.Part part) throws AgentException, IOException, InterruptedException {
+        StoredObject object = prefix.object(part.scope(), part.map());
+        return ObjectMap.read(part.content(), object, into -> download(object, (bytes, _) -> into.put(bytes)));
+    }
+
+    /** Leaves a note for the archive, whose listings cannot show wrong bytes. */
+    private AgentException reportDamage(StoredObject object) throws InterruptedException {
+        try {
+            prefix.noteAsDamaged(object);
+            return StoredObject.damaged(
+                    object.path(),
+                    "if the tracker and an online machine have this version, the archive repairs it within an hour,"
+                            + " or when you repeat subscribe there; otherwise import another version");
+        } catch (AgentException e) {
+            return StoredObject.damaged(
+                    object.path(),
+                    "import another version, or repeat this with s3:PutObject to report the damage to the archive ("
+                            + e.getMessage() + ")");
+        }
     }
 
     private AgentException wrongMap(VersionRecord.Part part) {
-        return StoredObject.damaged(prefix.object(part.scope(), part.map()).path());
+        return StoredObject.damaged(prefix.object(part.scope(), part.map()).path(), "import another version");
     }
 }

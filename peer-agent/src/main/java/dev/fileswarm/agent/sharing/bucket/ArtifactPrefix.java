@@ -84,6 +84,10 @@ record ArtifactPrefix(ObjectStore store, BucketPath path) {
         return path.resolve("damaged/" + object.path().parent().name() + "/" + object.id());
     }
 
+    void noteAsDamaged(StoredObject object) throws AgentException, InterruptedException {
+        store.write(damageNote(object), "\n");
+    }
+
     Set<StoredObject> notedAsDamaged() throws AgentException, IOException, InterruptedException {
         return store.list(path.resolve("damaged")).stream()
                 .map(entry -> OBJECT_NAME.matcher(entry.name()))

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BucketAccess;
@@ -12,7 +13,9 @@ import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.swarm.library.Library;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -77,11 +80,28 @@ public final class Buckets implements AutoCloseable {
         FormatMarker.requireReadable(store, prefix);
         try {
             FormatMarker.requireWritable(store, prefix);
-            return new BucketAccess(store.describe(), null);
+            return new BucketAccess(store.describe(), null, List.of());
         } catch (AgentException e) {
             return new BucketAccess(
-                    store.describe(), e.getMessage() + "; " + e.advice().text());
+                    store.describe(), e.getMessage() + "; " + e.advice().text(), List.of());
         }
+    }
+
+    /** The artifacts of a pattern that have a version below the prefix, as {@code OWNER/NAME}, except those at the given locations. */
+    public List<String> storedArtifacts(BucketPath prefix, TagPattern pattern, Set<String> except)
+            throws AgentException, IOException, InterruptedException {
+        ObjectStore store = shared().store();
+        BucketPath owner = prefix.resolve(pattern.owner().lowerCase());
+        List<String> names = pattern.name() == null
+                ? store.listFolders(owner)
+                : List.of(pattern.name().value());
+        List<String> stored = new ArrayList<>();
+        for (String name : names) {
+            BucketPath path = owner.resolve(name);
+            if (!except.contains(path.toString())
+                    && !new ArtifactPrefix(store, path).records().isEmpty()) stored.add(pattern.owner() + "/" + name);
+        }
+        return stored;
     }
 
     /** Releases the leases of all other prefixes. */

@@ -25,9 +25,10 @@ record StoredObject(BucketPath path, ContentId id) {
     }
 
     static AgentException damaged(BucketPath path) {
-        return new AgentException(
-                ErrorCode.OBJECT_DAMAGED,
-                path + " is missing or damaged",
-                "the archive replaces it when a machine that has the version is online");
+        return damaged(path, "the archive replaces it when a machine that has the version is online");
+    }
+
+    static AgentException damaged(BucketPath path, String advice) {
+        return new AgentException(ErrorCode.OBJECT_DAMAGED, path + " is missing or damaged", advice);
     }
 }

@@ -64,7 +64,7 @@ final class Suspects {
 
     private void note(StoredObject object, boolean isDamaged) throws InterruptedException {
         try {
-            if (isDamaged) prefix.store().write(prefix.damageNote(object), "\n");
+            if (isDamaged) prefix.noteAsDamaged(object);
             else prefix.store().delete(prefix.damageNote(object), DELETE_TIMEOUT);
         } catch (AgentException e) {
             log.warn("{}", e.getMessage());

@@ -57,6 +57,9 @@ public interface ObjectStore extends AutoCloseable {
         return entries;
     }
 
+    /** The names of the prefixes directly below a prefix. */
+    List<String> listFolders(BucketPath prefix) throws AgentException, InterruptedException;
+
     /** Looks up one object. Unlike HEAD, a listing tells a missing object from a denied one under a policy that is limited to a prefix. */
     Optional<Entry> find(BucketPath path) throws AgentException, InterruptedException;
 

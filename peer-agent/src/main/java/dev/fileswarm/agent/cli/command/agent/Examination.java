@@ -68,7 +68,9 @@ final class Examination {
         look("disk", this::disk);
         if (isSignedIn && tracker[0] != null && findings.getFirst().isFine()) checkKeys(tracker[0]);
         SubscriptionHealth subscriptions = SubscriptionHealth.of(home);
-        for (BucketPath prefix : buckets()) look("bucket", () -> bucket(prefix));
+        List<Finding> unserved = new ArrayList<>();
+        for (BucketPath prefix : buckets()) look("bucket", () -> bucket(prefix, unserved));
+        if (isSignedIn && tracker[0] != null) findings.addAll(unserved); // otherwise the tracker is the cause
         findings.addAll(subscriptions.obstacles());
         findings.addAll(subscriptions.leftovers());
         return findings;
@@ -96,11 +98,13 @@ final class Examination {
     }
 
     /** A running agent makes the check, because its credentials may differ from this command's. */
-    private Finding bucket(BucketPath prefix) throws AgentException, IOException, InterruptedException {
+    private Finding bucket(BucketPath prefix, List<Finding> unserved)
+            throws AgentException, IOException, InterruptedException {
         Optional<AgentService> agent = BackgroundAgent.running(home);
         BucketAccess access = agent.isPresent()
                 ? agent.get().subscriptions().checkBucket(prefix)
                 : Buckets.check(invocation.surroundings().environment(), prefix);
+        if (!access.unserved().isEmpty()) unserved.add(SubscriptionHealth.unserved(prefix, access.unserved()));
         String found = prefix + " " + access.description();
         return access.writeProblem() == null
                 ? Finding.fine("bucket", found)

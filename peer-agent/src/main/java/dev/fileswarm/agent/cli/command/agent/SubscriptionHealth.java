@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.home.Home;
@@ -65,6 +66,16 @@ record SubscriptionHealth(List<SubscriptionStatus> statuses) {
                     case ARCHIVED -> " needs attention";
                     default -> " is waiting";
                 };
+    }
+
+    static Finding unserved(BucketPath prefix, List<String> artifacts) {
+        return Finding.caution(
+                ABOUT,
+                prefix + " has artifacts that this archive does not serve: " + String.join(", ", artifacts),
+                "this machine is not a reader, or the tracker no longer has the artifact or its tag",
+                Advice.of("ask the owner to run ")
+                        .commandForOthers("readers NAME add MACHINE")
+                        .and("; if the artifact was removed, import it from the bucket or delete it there"));
     }
 
     /** The old versions that stay until the user deletes them. */

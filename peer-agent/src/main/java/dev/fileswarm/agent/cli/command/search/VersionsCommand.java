@@ -109,6 +109,9 @@ public final class VersionsCommand extends Command {
                 .limit(limit)
                 .filter(version -> archive.has(version.number()))
                 .forEach(version -> numbers.add("v" + version.number()));
-        output().note("archived on " + archive.peer() + (archive.online() ? "" : " (offline)") + ": " + numbers);
+        output().note("archived on " + archive.peer()
+                + (archive.online()
+                        ? ": " + numbers
+                        : " (offline): " + numbers + " (its last report, which may be out of date)"));
     }
 }

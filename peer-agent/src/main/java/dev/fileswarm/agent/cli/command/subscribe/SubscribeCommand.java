@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.WritesFolder;
 import dev.fileswarm.agent.cli.home.Tilde;
@@ -159,12 +161,22 @@ public final class SubscribeCommand extends Command implements WritesFolder {
                     reference, folder, keep, maxBytes, onUpdate, hookLimit.toSeconds(), outsideLinks, archive);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
-                    String.valueOf(e.getMessage()),
-                    Advice.of("for example: ")
-                            .command(
-                                    archive || BucketPath.isMeant(into)
-                                            ? "subscribe anna/model --archive --into /srv/archive"
-                                            : "subscribe anna/model:stable --into /srv/model"));
+                    String.valueOf(e.getMessage()), Advice.of("for example: ").command(example()));
+        }
+    }
+
+    private String example() {
+        if (!BucketPath.isMeant(into))
+            return archive
+                    ? "subscribe anna/model --archive --into /srv/archive"
+                    : "subscribe anna/model:stable --into /srv/model";
+        try {
+            TagPattern.parse(reference);
+            return "subscribe " + ShellWord.of(reference) + " --archive --into "
+                    + ShellWord.of(BucketPath.parse(into).toString());
+        } catch (IllegalArgumentException e) {
+            // An invalid address may contain a credential, so it is not repeated.
+            return "subscribe anna/model --archive --into s3://BUCKET/PREFIX";
         }
     }
 

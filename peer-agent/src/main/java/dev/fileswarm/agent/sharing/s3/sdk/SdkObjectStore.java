@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,6 +94,22 @@ public final class SdkObjectStore implements ObjectStore {
             ListObjectsV2Response page = page(prefix, request.build());
             for (S3Object object : page.contents()) visitor.visit(entry(page, object, prefix));
             if (!page.isTruncated()) return;
+            request.continuationToken(page.nextContinuationToken());
+        }
+    }
+
+    @Override
+    public List<String> listFolders(BucketPath prefix) throws AgentException, InterruptedException {
+        List<String> names = new ArrayList<>();
+        ListObjectsV2Request.Builder request =
+                listing(prefix, prefix.keyPrefix()).delimiter("/");
+        while (true) {
+            ListObjectsV2Response page = page(prefix, request.build());
+            page.commonPrefixes()
+                    .forEach(folder -> names.add(new BucketPath(prefix.bucket(), folder.prefix())
+                            .parent()
+                            .name()));
+            if (!page.isTruncated()) return names;
             request.continuationToken(page.nextContinuationToken());
         }
     }
