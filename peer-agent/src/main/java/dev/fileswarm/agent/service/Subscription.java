@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param onUpdate the shell command that runs after a switch; null for none
  * @param outsideLinks whether links that leave the tree are allowed
  * @param archive whether the machine only keeps and serves copies; {@code keep} then counts those beyond the tagged ones and the rollback targets
+ * @param attachable whether other programs can attach to the folder, to hold a version and to judge a switch
  */
 @NullMarked
 public record Subscription(
@@ -35,7 +36,10 @@ public record Subscription(
         boolean outsideLinks,
 
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean archive) {
+        boolean archive,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean attachable) {
     public static final int DEFAULT_KEEP = 2;
     public static final Duration DEFAULT_HOOK_TIMEOUT = Duration.ofMinutes(5);
 
@@ -46,6 +50,8 @@ public record Subscription(
         reference = TagPattern.parse(reference) + (archive && reference.endsWith(":latest") ? ":latest" : "");
         if (archive && onUpdate != null)
             throw new IllegalArgumentException("an archive uses no version, so it cannot have a hook");
+        if (archive && attachable)
+            throw new IllegalArgumentException("an archive has no live version, so it cannot be attachable");
         if (BucketPath.isMeant(folder)) {
             if (!archive) throw new IllegalArgumentException("only an archive can be in a bucket");
             folder = BucketPath.parse(folder).toString();
@@ -59,7 +65,7 @@ public record Subscription(
         if (onUpdate != null && onUpdate.isBlank()) throw new IllegalArgumentException("the hook's command is empty");
     }
 
-    /** A subscription that is no archive. */
+    /** A subscription that is neither an archive nor attachable. */
     public Subscription(
             String reference,
             String folder,
@@ -68,12 +74,34 @@ public record Subscription(
             @Nullable String onUpdate,
             long hookTimeoutSeconds,
             boolean outsideLinks) {
-        this(reference, folder, keep, maxBytes, onUpdate, hookTimeoutSeconds, outsideLinks, /* archive= */ false);
+        this(
+                reference,
+                folder,
+                keep,
+                maxBytes,
+                onUpdate,
+                hookTimeoutSeconds,
+                outsideLinks,
+                /* archive= */ false,
+                /* attachable= */ false);
     }
 
     /** A subscription with the default settings, and no hook. */
     public static Subscription of(String reference, String folder) {
         return new Subscription(reference, folder, DEFAULT_KEEP, null, null, DEFAULT_HOOK_TIMEOUT.toSeconds(), false);
+    }
+
+    public Subscription asAttachable() {
+        return new Subscription(
+                reference,
+                folder,
+                keep,
+                maxBytes,
+                onUpdate,
+                hookTimeoutSeconds,
+                outsideLinks,
+                archive,
+                /* attachable= */ true);
     }
 
     public TagPattern pattern() {

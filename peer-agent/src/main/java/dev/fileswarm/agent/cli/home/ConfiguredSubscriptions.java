@@ -18,8 +18,16 @@ import org.jspecify.annotations.NullMarked;
 public final class ConfiguredSubscriptions {
     static final String KEY = "subscription";
 
-    private static final List<String> KEYS =
-            List.of("artifact", "into", "keep", "max-size", "on-update", "hook-timeout", "outside-links", "archive");
+    private static final List<String> KEYS = List.of(
+            "artifact",
+            "into",
+            "keep",
+            "max-size",
+            "on-update",
+            "hook-timeout",
+            "outside-links",
+            "archive",
+            "attachable");
 
     private final Map<String, Object> table;
     private final Path userHome;
@@ -69,7 +77,8 @@ public final class ConfiguredSubscriptions {
                         .orElse(Subscription.DEFAULT_HOOK_TIMEOUT)
                         .toSeconds(),
                 flag("outside-links"),
-                flag("archive"));
+                flag("archive"),
+                flag("attachable"));
     }
 
     private static void requireKnown(String key) {

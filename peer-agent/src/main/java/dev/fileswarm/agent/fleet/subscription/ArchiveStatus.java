@@ -114,7 +114,13 @@ final class ArchiveStatus {
                 .max(Comparator.comparingLong(goal -> goal.version().number()))
                 .orElse(null);
         return new FollowerStatus.Snapshot(
-                newest, refused.keySet().stream().findAny().orElse(null), worst, download.leftovers(), 0, null);
+                newest,
+                refused.keySet().stream().findAny().orElse(null),
+                worst,
+                download.leftovers(),
+                0,
+                null,
+                List.of());
     }
 
     private static SubscriberProgress naming(long number, SubscriberProgress progress) {

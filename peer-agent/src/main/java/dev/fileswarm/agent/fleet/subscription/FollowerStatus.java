@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
 import dev.fileswarm.agent.tracker.Assignment;
@@ -30,7 +31,8 @@ final class FollowerStatus {
             SubscriberProgress progress,
             List<Leftover> leftovers,
             long importedBytes,
-            @Nullable Long readyVersion) {}
+            @Nullable Long readyVersion,
+            List<Attachment> attachments) {}
 
     private final Runnable onChange;
 
@@ -61,6 +63,9 @@ final class FollowerStatus {
 
     @GuardedBy("this")
     private List<Leftover> leftovers = List.of();
+
+    @GuardedBy("this")
+    private List<Attachment> attachments = List.of();
 
     /** Names the missing files while they are being restored; otherwise null. */
     @GuardedBy("this")
@@ -162,6 +167,12 @@ final class FollowerStatus {
             wait();
         }
         return false;
+    }
+
+    synchronized void showAttachments(List<Attachment> next) {
+        if (next.equals(attachments)) return;
+        attachments = List.copyOf(next);
+        onChange.run();
     }
 
     synchronized void showLeftovers(List<Leftover> next) {
@@ -266,6 +277,7 @@ final class FollowerStatus {
                 refused == null ? progress.withStep(step) : SubscriberProgress.failed(refusal),
                 leftovers,
                 importedBytes,
-                staysOnLastGood ? readyVersion : null);
+                staysOnLastGood ? readyVersion : null,
+                attachments);
     }
 }

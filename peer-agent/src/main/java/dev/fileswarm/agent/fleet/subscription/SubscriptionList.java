@@ -35,6 +35,10 @@ import tools.jackson.databind.json.JsonMapper;
 public record SubscriptionList(List<Subscription> configured, List<Subscription> stored) {
     private static final String FILE_NAME = "subscriptions.json";
     private static final int FORMAT = 1;
+
+    /** Releases before 0.4.0 refuse this format. They would ignore {@code attachable}, and delete versions that are in use. */
+    private static final int FORMAT_WITH_ATTACHABLE = 2;
+
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
@@ -50,7 +54,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
 
         static Contents of(List<Subscription> all) {
             return new Contents(
-                    FORMAT,
+                    all.stream().anyMatch(Subscription::attachable) ? FORMAT_WITH_ATTACHABLE : FORMAT,
                     all.stream().filter(one -> !one.archive()).toList(),
                     all.stream().filter(Subscription::archive).toList());
         }
@@ -63,7 +67,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         String problem;
         try {
             Contents contents = JSON.readValue(Files.readAllBytes(file), Contents.class);
-            if (contents != null && contents.format() == FORMAT)
+            if (contents != null && (contents.format() == FORMAT || contents.format() == FORMAT_WITH_ATTACHABLE))
                 return new SubscriptionList(
                         configured,
                         Stream.concat(contents.subscriptions().stream(), contents.archives().stream())

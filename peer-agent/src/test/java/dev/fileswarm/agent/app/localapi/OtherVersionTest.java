@@ -119,7 +119,7 @@ class OtherVersionTest {
             return List.of();
         });
         AgentService earlier = clientOf(2);
-        var archive = new Subscription("anna/model", "/srv", 2, null, null, 1, false, /* archive= */ true);
+        var archive = new Subscription("anna/model", "/srv", 2, null, null, 1, false, /* archive= */ true, false);
 
         earlier.subscriptions().list();
         earlier.downloads().list();

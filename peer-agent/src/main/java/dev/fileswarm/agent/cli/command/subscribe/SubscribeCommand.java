@@ -72,6 +72,11 @@ public final class SubscribeCommand extends Command implements WritesFolder {
                     "Only keep and serve copies: of all tags unless one is named, their rollback targets, and --keep more.")
     boolean archive;
 
+    @Option(
+            names = "--attachable",
+            description = "Let pods and other accounts attach to DIR, to hold a version and run their own hooks.")
+    boolean attachable;
+
     @Option(names = "--max-size", paramLabel = "SIZE", description = "Refuse versions larger than this.")
     @Nullable
     String maxSize;
@@ -158,7 +163,15 @@ public final class SubscribeCommand extends Command implements WritesFolder {
                         .toString();
         try {
             return new Subscription(
-                    reference, folder, keep, maxBytes, onUpdate, hookLimit.toSeconds(), outsideLinks, archive);
+                    reference,
+                    folder,
+                    keep,
+                    maxBytes,
+                    onUpdate,
+                    hookLimit.toSeconds(),
+                    outsideLinks,
+                    archive,
+                    attachable);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     String.valueOf(e.getMessage()), Advice.of("for example: ").command(example()));
