@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -7,6 +8,13 @@ import java.util.Base64;
 record OperatorToken(String text, boolean justMade) {
     static final String FILE = "operator-token";
     private static final int BYTES = 32;
+
+    /** Copies the token to the data folder, where {@code fileswarm admin} looks for it. */
+    static OperatorToken given(Path file, DataFolder data) {
+        String text = SecretFile.read("--operator-token-file", file);
+        if (!text.equals(data.readSecret(FILE))) data.writeSecret(FILE, text + "\n");
+        return new OperatorToken(text, false);
+    }
 
     static OperatorToken in(DataFolder data) {
         String kept = data.readSecret(FILE);

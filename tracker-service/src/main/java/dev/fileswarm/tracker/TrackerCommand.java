@@ -95,6 +95,19 @@ final class TrackerCommand implements Runnable {
     private Path privateKey;
 
     @CommandLine.Option(
+            names = "--operator-token-file",
+            paramLabel = "FILE",
+            description = "Use the secret in this file as the operator token.")
+    private Path operatorTokenFile;
+
+    @CommandLine.Option(
+            names = InvitationFile.OPTION,
+            paramLabel = "FILE",
+            description =
+                    "Admit machines that have the secret in this file; repeatable. Terms may follow after commas: group=NAME, ephemeral[=GRACE_SECONDS].")
+    private List<String> invitationFiles = List.of();
+
+    @CommandLine.Option(
             names = "--trusted-proxies",
             paramLabel = "CIDR",
             split = ",",
@@ -172,6 +185,8 @@ final class TrackerCommand implements Runnable {
                 Options.hosts(allowedHosts),
                 Options.limits(limits),
                 advertise == null ? null : AdvertisedAddress.parse(advertise),
-                agentArchives == null ? null : Options.agentArchives(agentArchives));
+                agentArchives == null ? null : Options.agentArchives(agentArchives),
+                operatorTokenFile,
+                InvitationFile.readAll(invitationFiles));
     }
 }

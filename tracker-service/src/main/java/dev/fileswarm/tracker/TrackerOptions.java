@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param privateKey null likewise
  * @param advertised null to use this machine's own addresses
  * @param agentArchives null if no folder of archives was given
+ * @param operatorTokenFile null for a token of the tracker's own making
  */
 record TrackerOptions(
         InetAddress bind,
@@ -30,7 +31,9 @@ record TrackerOptions(
         List<String> allowedHosts,
         Map<String, Long> limits,
         AdvertisedAddress advertised,
-        Path agentArchives) {
+        Path agentArchives,
+        Path operatorTokenFile,
+        List<InvitationFile> invitations) {
     TrackerOptions {
         if ((certificate == null) != (privateKey == null))
             throw StartFailure.wrong("--certificate and --private-key must be used together");
@@ -46,6 +49,11 @@ record TrackerOptions(
     /** Behind a proxy, a tracker on loopback is reached by others too. */
     boolean isPrivate() {
         return bind.isLoopbackAddress() && trustedProxies.isEmpty();
+    }
+
+    /** Whether a deployment provides the secrets, so that the output is a log and needs to show none. */
+    boolean hasProvidedSecrets() {
+        return operatorTokenFile != null || !invitations.isEmpty();
     }
 
     boolean isOpen() {

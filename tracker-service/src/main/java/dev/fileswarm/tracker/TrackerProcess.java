@@ -3,6 +3,7 @@ package dev.fileswarm.tracker;
 import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import dev.fileswarm.tracker.install.AgentArchives;
+import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.peer.HalfDoneRemovals;
 import dev.fileswarm.tracker.peer.Operators;
 import dev.fileswarm.tracker.peer.StandingInvitation;
@@ -16,9 +17,11 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** One tracker from its start to its end: store, then Spring, then the word that it is ready; and back. */
 final class TrackerProcess implements AutoCloseable {
@@ -36,7 +39,9 @@ final class TrackerProcess implements AutoCloseable {
         this.options = options;
         this.data = DataFolder.open(options.data());
         this.certificate = options.isHttps() ? certificate(options, data) : null;
-        this.operator = OperatorToken.in(data);
+        this.operator = options.operatorTokenFile() == null
+                ? OperatorToken.in(data)
+                : OperatorToken.given(options.operatorTokenFile(), data);
         if (options.mongoUri() != null) MongoPreflight.check(options.mongoUri());
         this.store = options.mongoUri() == null ? EmbeddedStore.openInProcess(data.store()) : null;
     }
@@ -55,7 +60,7 @@ final class TrackerProcess implements AutoCloseable {
     }
 
     private void announce(Announcement ready) {
-        if (SystemJournal.receives(SystemJournal.STDOUT)) {
+        if (options.hasProvidedSecrets() || SystemJournal.receives(SystemJournal.STDOUT)) {
             ready.printWithoutSecrets(System.out, data);
             return;
         }
@@ -85,6 +90,9 @@ final class TrackerProcess implements AutoCloseable {
         if (store != null)
             application.addInitializers(
                     starting -> starting.getBeanFactory().registerSingleton("embeddedStore", store));
+        // Before the ports open, because a waiting agent joins at once.
+        application.addInitializers(starting -> ((GenericApplicationContext) starting)
+                .registerBean("admitSecrets", SmartInitializingSingleton.class, () -> () -> admitSecrets(starting)));
         // As arguments they come before application.properties and the environment.
         ConfigurableApplicationContext started = application.run(properties().entrySet().stream()
                 .map(property -> "--" + property.getKey() + "=" + property.getValue())
@@ -92,7 +100,7 @@ final class TrackerProcess implements AutoCloseable {
         synchronized (this) {
             context = started;
         }
-        started.getBean(Operators.class).admit(operator.text());
+
         // Whoever asked for one had no answer and may look now: what it sees is to be so for good.
         if (store != null) started.getBean(HalfDoneRemovals.class).finish();
         Announcement ready = new Announcement(
@@ -107,6 +115,14 @@ final class TrackerProcess implements AutoCloseable {
                 started.getBean(AgentArchives.class).isAvailable());
         ready.publishAddress(started.getBean(JoinLinks.class), data);
         return ready;
+    }
+
+    private void admitSecrets(ConfigurableApplicationContext beans) {
+        Operators operators = beans.getBean(Operators.class);
+        if (options.operatorTokenFile() == null) operators.admit(operator.text());
+        else operators.admitShared(operator.text());
+        for (InvitationFile file : options.invitations())
+            beans.getBean(Invitations.class).provide(file.name(), file.secret(), file.terms());
     }
 
     @Override

@@ -31,7 +31,9 @@ class TrackerOptionsTest {
                 hosts,
                 Map.of(),
                 null,
-                null);
+                null,
+                null,
+                List.of());
     }
 
     @Test

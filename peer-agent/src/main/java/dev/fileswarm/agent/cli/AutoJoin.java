@@ -11,22 +11,25 @@ import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /** Joins the tracker in {@code FILESWARM_JOIN_LINK} before a command runs, so that a container needs no setup step. */
 @NullMarked
 final class AutoJoin {
-    private static final String VARIABLE = "FILESWARM_JOIN_LINK";
 
     /** These work without a name, and must not spend a use of the invitation. */
     private static final Set<String> EXEMPT = Set.of(
             "admin",
+            "attach",
             "completion",
             "demo",
             "deregister",
@@ -44,21 +47,20 @@ final class AutoJoin {
 
     /** Returns the exit status of {@code join}, or 0 if there is no need to join. */
     static int before(ParseResult parsed, GlobalOptions options, Surroundings surroundings) {
-        String link = surroundings.environment().getOrDefault(VARIABLE, "").strip();
+        JoinEnvironment environment = new JoinEnvironment(surroundings);
         ParseResult command = parsed.subcommand();
-        if (link.isEmpty()
+        if (!environment.hasLink()
                 || command == null
                 || !(command.commandSpec().userObject() instanceof Command)
                 || EXEMPT.contains(command.commandSpec().name())) return ExitStatus.OK.code();
+        String link;
         try (Invocation invocation = new Invocation(surroundings, options)) {
-            // Provided settings may name a machine that has never joined.
-            if (invocation.config().name().isPresent()
-                    && Files.exists(invocation.home().clusterFile())
-                    && !isForgotten(invocation)) return ExitStatus.OK.code();
-            invocation.output().note("joining by the link in " + VARIABLE);
+            if (environment.hasKey()) environment.provideKey(invocation.home());
+            if (!mustJoin(invocation, environment.pinnedAddress())) return ExitStatus.OK.code();
+            link = environment.link();
+            invocation.output().note("joining by the link in " + JoinEnvironment.LINK);
         } catch (CommandFailure | IOException e) {
-            return ExitStatus.OK
-                    .code(); // the command meets the same problem, and reports it or works without the tracker
+            throw new CommandLine.ExecutionException(command.commandSpec().commandLine(), "cannot join", e);
         }
         List<String> join = options.asArgumentsWithoutTracker();
         join.addAll(
@@ -76,9 +78,26 @@ final class AutoJoin {
     static boolean runsAgent(ParseResult parsed) {
         ParseResult command = parsed.subcommand();
         return command != null
-                && command.commandSpec().userObject() instanceof AgentCommand
+                && command.commandSpec().userObject() instanceof AgentCommand agent
+                && agent.runsAgent()
                 && !command.isUsageHelpRequested()
                 && !command.hasMatchedOption("--print-token");
+    }
+
+    private static boolean mustJoin(Invocation invocation, Optional<TrackerAddress> pinned) {
+        try {
+            // Provided settings may name a machine that has never joined.
+            return invocation.config().name().isEmpty()
+                    || !Files.exists(invocation.home().clusterFile())
+                    || (pinned.isPresent()
+                            && !invocation
+                                    .config()
+                                    .texts("trackers")
+                                    .contains(pinned.get().toString()))
+                    || isForgotten(invocation);
+        } catch (CommandFailure | IOException e) {
+            return false; // the command meets the same problem, and reports it or works without the tracker
+        }
     }
 
     /** Whether the tracker has dropped the home's name, as it does a day after an ephemeral member has stopped. */

@@ -42,7 +42,7 @@ import picocli.CommandLine.ParseResult;
  */
 @NullMarked
 final class WriterJob implements AutoCloseable {
-    private static final String JOIN_LINK = "FILESWARM_JOIN_LINK";
+    private static final String JOIN_LINK = JoinEnvironment.LINK;
     /** The commands that use a writer's right to change or to read an artifact. */
     private static final Set<String> COMMANDS =
             Set.of("push", "tag", "rollout", "rollback", "get", "versions", "ls", "diff", "verify");
@@ -164,7 +164,8 @@ final class WriterJob implements AutoCloseable {
         String name = "job-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         List<String> arguments = new ArrayList<>(home.words());
         if (caller.options().json) arguments.add("--json");
-        arguments.addAll(List.of("--quiet", "join", "--name", name, "--", variable(JOIN_LINK)));
+        arguments.addAll(
+                List.of("--quiet", "join", "--name", name, "--", new JoinEnvironment(caller.surroundings()).link()));
         Surroundings surroundings = caller.surroundings();
         return Main.run(
                 surroundings.with(surroundings.unseen().out(), surroundings.err(), surroundings.answers()), arguments);

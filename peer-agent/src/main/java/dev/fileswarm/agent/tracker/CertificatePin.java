@@ -33,7 +33,7 @@ public final class CertificatePin {
         return new CertificatePin(hash);
     }
 
-    static CertificatePin of(X509Certificate certificate) {
+    public static CertificatePin of(X509Certificate certificate) {
         byte[] publicKeyInfo = certificate.getPublicKey().getEncoded();
         return new CertificatePin(Digest.newSha256().digest(publicKeyInfo));
     }

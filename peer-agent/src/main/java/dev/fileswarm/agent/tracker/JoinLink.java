@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Digest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,8 @@ public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
             Pattern.compile("(?i)https?://(?:\\[[^\\]]*])?[^\\]\\[<>()|*`'\"\\p{Pi}\\p{Pf}\\p{Pe}]*");
 
     private static final Pattern SECRET = Pattern.compile("[A-Za-z0-9_-]{28}");
+    private static final String INVITATION_PREFIX = "inv_";
+    private static final int RANDOM_CHARACTERS = 24;
     private static final int CHECK_CHARACTERS = 4;
     private static final int CHECK_BYTES = 3;
 
@@ -43,7 +46,26 @@ public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
 
     /** Whether the secret is an invitation's, and not the tracker's standing one. */
     public static boolean isInvitation(String secret) {
-        return secret.startsWith("inv_");
+        return secret.startsWith(INVITATION_PREFIX);
+    }
+
+    /** The secret for the text of a tracker's {@code --invitation-file}. A secret from a join link stays as it is. */
+    public static String secretFrom(String text) {
+        if (SECRET.matcher(text).matches() && isWhole(text)) return text;
+        byte[] digest =
+                Digest.newSha256().digest(("fileswarm/1 invitation\n" + text).getBytes(StandardCharsets.US_ASCII));
+        String random = INVITATION_PREFIX
+                + Base64.getUrlEncoder()
+                        .encodeToString(digest)
+                        .substring(INVITATION_PREFIX.length(), RANDOM_CHARACTERS);
+        return random + checkOf(random);
+    }
+
+    /** The link with its secret, in the form that {@link #parse} reads. */
+    public String text() {
+        String url = hasPort ? address.url() : address.url().replaceFirst(":[0-9]+$", "");
+        String fragment = Objects.toString(address.pin(), "") + (secret == null ? "" : "." + secret);
+        return fragment.isEmpty() ? url : url + "#" + fragment;
     }
 
     /** Removes what chat and mail programs add to a link: quotes, brackets, line breaks, escapes and punctuation. */

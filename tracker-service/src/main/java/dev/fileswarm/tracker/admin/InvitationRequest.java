@@ -56,7 +56,8 @@ record InvitationRequest(
                 site,
                 Objects.requireNonNullElse(ephemeral, false),
                 Objects.requireNonNullElse(reusableNames, false),
-                note);
+                note,
+                null);
         if (terms.reusableNames() && terms.ephemeral()) {
             throw ProblemException.invalid(
                     "reusableNames", "cannot be combined with ephemeral, whose names are never reused");

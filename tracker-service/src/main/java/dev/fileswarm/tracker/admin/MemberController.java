@@ -103,15 +103,16 @@ class MemberController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         Peers.requireOperator(caller);
-        Predicate<Member> filter = member -> (vanished || !member.peer().vanished())
-                && (q == null || member.peer().name().key().contains(q.toLowerCase(Locale.ROOT)))
-                && (group == null || member.peer().groups().contains(group))
-                && matches(site, member.site())
-                && matches(invitation, member.invitation())
-                && matches(online, member.peer().online())
-                && matches(banned, member.banned())
-                && matches(outdated, versions.isOutdated(member.peer()))
-                && matches(reachability, MemberView.reachabilityOf(member));
+        Predicate<Member> filter =
+                member -> (vanished || member.peer().online() || !member.peer().ephemeral())
+                        && (q == null || member.peer().name().key().contains(q.toLowerCase(Locale.ROOT)))
+                        && (group == null || member.peer().groups().contains(group))
+                        && matches(site, member.site())
+                        && matches(invitation, member.invitation())
+                        && matches(online, member.peer().online())
+                        && matches(banned, member.banned())
+                        && matches(outdated, versions.isOutdated(member.peer()))
+                        && matches(reachability, MemberView.reachabilityOf(member));
         Page<Member> page = members.list(filter, after, limit);
         return new Page<>(views(page.items()), page.next());
     }

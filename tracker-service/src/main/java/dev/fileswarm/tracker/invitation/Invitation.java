@@ -17,6 +17,7 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param id the start of the hash; not a secret
  * @param hash the SHA-256 of the secret, in hexadecimal
  * @param standing whether its secret is, or was, the one in the tracker's own join link
+ * @param file the name of the file that provided its secret; null if the tracker made it
  */
 @Document("invitations")
 public record Invitation(
@@ -26,7 +27,8 @@ public record Invitation(
         Terms terms,
         long used,
         Instant createdAt,
-        @Nullable Instant revokedAt) {
+        @Nullable Instant revokedAt,
+        @Nullable String file) {
     /** Whether an invitation admits a machine, or why not. */
     public enum State {
         @JsonProperty("usable")

@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
@@ -34,6 +36,7 @@ import org.springframework.stereotype.Service;
 /** Stores invitations. A use is one conditional write, so any number of trackers count exactly. Thread-safe. */
 @Service
 public class Invitations implements StoreIndexes {
+    private static final Logger LOG = LoggerFactory.getLogger(Invitations.class);
     private static final int ID_LENGTH = 12;
 
     /** How long an expired or revoked invitation is still listed, and refused with its reason. */
@@ -57,9 +60,17 @@ public class Invitations implements StoreIndexes {
     public Invitation create(String secret, Terms terms) {
         Instant cutoff = clock.instant().minus(RETENTION);
         for (String end : List.of("revokedAt", "terms.expiresAt")) {
-            mongo.remove(Query.query(where("standing").is(false).and(end).lt(cutoff)), Invitation.class);
+            // A file may provide its revoked secret again at any later start.
+            mongo.remove(
+                    Query.query(where("standing")
+                            .is(false)
+                            .and("file")
+                            .exists(false)
+                            .and(end)
+                            .lt(cutoff)),
+                    Invitation.class);
         }
-        Invitation invitation = insert(secret, /* standing= */ false, terms, clock.instant());
+        Invitation invitation = insert(secret, /* standing= */ false, terms, clock.instant(), null);
         audit.record(AuditAction.INVITE, invitation.id(), terms.describe());
         return invitation;
     }
@@ -67,7 +78,35 @@ public class Invitations implements StoreIndexes {
     /** Stores a standing invitation, unless another tracker has just stored the same. */
     public Invitation createStanding(String secret, Instant createdAt) {
         try {
-            return insert(secret, /* standing= */ true, Terms.UNLIMITED, createdAt);
+            return insert(secret, /* standing= */ true, Terms.UNLIMITED, createdAt, null);
+        } catch (DuplicateKeyException e) {
+            return withSecret(secret).orElseThrow(() -> e);
+        }
+    }
+
+    /**
+     * Stores the invitation of a file, and revokes the older ones of that file name. A revoked secret changes nothing, so a tracker
+     * that starts with an outdated file does no harm.
+     */
+    public void provide(String file, String secret, Terms terms) {
+        Invitation invitation = withSecret(secret).orElseGet(() -> createProvided(file, secret, terms));
+        if (invitation.revokedAt() != null) {
+            LOG.warn(
+                    "Invitation {} is revoked and admits no machine. Put a new secret into the file {}.",
+                    invitation.id(),
+                    file);
+            return;
+        }
+        update(unrevoked(invitation.id()), new Update().set("file", file).set("terms", terms));
+        Criteria older = where("file").is(file).and("createdAt").lt(invitation.createdAt());
+        mongo.find(Query.query(older), Invitation.class).forEach(former -> revoke(former.id()));
+    }
+
+    private Invitation createProvided(String file, String secret, Terms terms) {
+        try {
+            Invitation invitation = insert(secret, /* standing= */ false, terms, clock.instant(), file);
+            audit.record(AuditAction.INVITE, invitation.id(), terms.describe());
+            return invitation;
         } catch (DuplicateKeyException e) {
             return withSecret(secret).orElseThrow(() -> e);
         }
@@ -126,10 +165,10 @@ public class Invitations implements StoreIndexes {
             audit.record(AuditAction.REVOKE, id, null);
     }
 
-    private Invitation insert(String secret, boolean standing, Terms terms, Instant createdAt) {
+    private Invitation insert(String secret, boolean standing, Terms terms, Instant createdAt, @Nullable String file) {
         String hash = hash(secret);
         return BulkInsert.one(
-                mongo, new Invitation(hash.substring(0, ID_LENGTH), hash, standing, terms, 0, createdAt, null));
+                mongo, new Invitation(hash.substring(0, ID_LENGTH), hash, standing, terms, 0, createdAt, null, file));
     }
 
     private static Criteria unrevoked(String id) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param uses null for any number
  * @param expiresAt null for never
  * @param reusableNames whether a machine may take over the name of an offline member of the same invitation
+ * @param graceSeconds how long rollouts keep an ephemeral member that is offline; null for not at all
  */
 public record Terms(
         @Nullable Integer uses,
@@ -20,9 +21,10 @@ public record Terms(
         @Nullable String site,
         boolean ephemeral,
         boolean reusableNames,
-        @Nullable String note) {
+        @Nullable String note,
+        @Nullable Integer graceSeconds) {
     /** The terms of the standing invitation, and of joining an open tracker. */
-    public static final Terms UNLIMITED = new Terms(null, null, List.of(), null, false, false, null);
+    public static final Terms UNLIMITED = new Terms(null, null, List.of(), null, false, false, null, null);
 
     /** For the audit log. */
     String describe() {

@@ -82,7 +82,11 @@ class Admission {
             PeerName requested, byte @Nullable [] key, @Nullable Invitation invitation, CallerHost host) {
         if (invitation == null) {
             return insert(
-                    requested, key, new Enrollment(null, false, null, host.text()), List.of(), "without an invitation");
+                    requested,
+                    key,
+                    new Enrollment(null, false, null, host.text(), null),
+                    List.of(),
+                    "without an invitation");
         }
         Terms terms = invitation.terms();
         PeerName name = terms.ephemeral() ? ephemeralName(requested, key) : requested;
@@ -97,7 +101,8 @@ class Admission {
             invitations.refund(invitation);
             throw refusal;
         }
-        Enrollment enrollment = new Enrollment(invitation.id(), terms.ephemeral(), terms.site(), host.text());
+        Enrollment enrollment =
+                new Enrollment(invitation.id(), terms.ephemeral(), terms.site(), host.text(), terms.graceSeconds());
         String detail = "invitation " + invitation.id() + (holder == null ? "" : ", replaces a machine of that name");
         Optional<PeerDocument> member = insert(name, key, enrollment, terms.groups(), detail);
         if (member.isEmpty()) invitations.refund(invitation);

@@ -9,6 +9,7 @@ import java.util.Arrays;
  */
 public final class JoinSecret {
     private static final int RANDOM_BYTES = 18;
+    private static final int RANDOM_CHARACTERS = 24;
     private static final int CHECK_BYTES = 3;
 
     /** Tells an agent to forget the secret once it has a name. */
@@ -18,7 +19,17 @@ public final class JoinSecret {
 
     /** A new secret for an invitation. It is as long as the standing secret, which released agents require. */
     public static String forInvitation() {
-        return withCheck(INVITATION_PREFIX + random().substring(INVITATION_PREFIX.length()));
+        return forInvitation(random());
+    }
+
+    private static String forInvitation(String random) {
+        return withCheck(INVITATION_PREFIX + random.substring(INVITATION_PREFIX.length()));
+    }
+
+    /** The invitation's secret for the text of a file. Agents derive the same, so the text needs no check characters. */
+    public static String derivedFrom(String text) {
+        if (text.equals(withCheck(text.substring(0, RANDOM_CHARACTERS)))) return text;
+        return forInvitation(Text.of(Arrays.copyOf(Sha256.of("fileswarm/1 invitation\n" + text), RANDOM_BYTES)));
     }
 
     static String random() {

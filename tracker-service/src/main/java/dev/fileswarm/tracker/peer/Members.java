@@ -85,8 +85,8 @@ public class Members {
     }
 
     private Member describe(PeerDocument peer, Set<String> banned) {
-        Enrollment enrollment =
-                Objects.requireNonNullElse(peer.enrollment(), new Enrollment(standing.originalId(), false, null, null));
+        Enrollment enrollment = Objects.requireNonNullElse(
+                peer.enrollment(), new Enrollment(standing.originalId(), false, null, null, null));
         MachineStatus status = Objects.requireNonNullElse(peer.status(), MachineStatus.UNKNOWN);
         PeerInfo info = peer.info(clock.instant());
         return new Member(

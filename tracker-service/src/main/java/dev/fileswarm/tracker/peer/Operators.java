@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
@@ -12,6 +13,7 @@ import org.springframework.stereotype.Component;
 public class Operators {
     private final Tokens tokens;
     private final Set<String> admitted = ConcurrentHashMap.newKeySet();
+    private volatile Optional<String> shared = Optional.empty();
 
     Operators(Tokens tokens) {
         this.tokens = tokens;
@@ -22,7 +24,14 @@ public class Operators {
         admitted.add(token);
     }
 
+    /** Admits a token that all trackers are given. The former one ends at once, also at trackers that still run with it. */
+    public void admitShared(String token) {
+        tokens.replaceSharedOperator(token);
+        shared = Optional.of(token);
+    }
+
     void renew() {
+        shared.ifPresent(tokens::renewSharedOperator);
         admitted.forEach(tokens::admitOperator);
     }
 }

@@ -86,6 +86,10 @@ record PeerDocument(
         return enrollment != null && enrollment.ephemeral();
     }
 
+    boolean hasGrace() {
+        return isEphemeral() && enrollment.grace().isPositive();
+    }
+
     private String site() {
         if (status != null && status.site() != null) return status.site();
         return enrollment == null ? null : enrollment.site();
@@ -115,7 +119,8 @@ record PeerDocument(
                 agentVersion,
                 groups == null ? List.of() : groups.stream().sorted().toList(),
                 isEphemeral(),
-                site());
+                site(),
+                hasGrace() && now.isBefore(leaseUntil.plus(enrollment.grace())));
     }
 
     /** The same, up to where it has announced at least; null where that is not known. */

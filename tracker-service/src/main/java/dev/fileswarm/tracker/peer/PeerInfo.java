@@ -13,6 +13,7 @@ import java.util.List;
  * @param groups the groups that the operator has put it in, sorted and in lower case
  * @param ephemeral whether it joined by an ephemeral invitation
  * @param site from its settings, or else from its invitation; null for none
+ * @param inGrace whether it is ephemeral, and its grace period for a restart has not run out
  */
 public record PeerInfo(
         PeerName name,
@@ -24,7 +25,8 @@ public record PeerInfo(
         String agentVersion,
         List<String> groups,
         boolean ephemeral,
-        String site) {
+        String site,
+        boolean inGrace) {
     /** A permanent member without groups. */
     public PeerInfo(
             PeerName name,
@@ -34,24 +36,25 @@ public record PeerInfo(
             Instant lastSeenAt,
             List<PeerAddress> addresses,
             String agentVersion) {
-        this(name, key, online, registeredAt, lastSeenAt, addresses, agentVersion, List.of(), false, null);
+        this(name, key, online, registeredAt, lastSeenAt, addresses, agentVersion, List.of(), false, null, false);
     }
 
-    /** Whether it is ephemeral and offline. Lists leave such a member out, and no rollout waits for it. */
+    /** Whether it is ephemeral, and offline beyond its grace. Lists leave such a member out, and no rollout waits for it. */
     public boolean vanished() {
-        return ephemeral && !online;
+        return ephemeral && !online && !inGrace;
     }
 
     /** As it looks to somebody who must not know whether it was here after that. */
     PeerInfo asOfflineSince(Instant since) {
         Instant lastSeen = lastSeenAt.isAfter(since) ? since : lastSeenAt;
-        return new PeerInfo(name, key, false, registeredAt, lastSeen, List.of(), agentVersion, groups, ephemeral, site);
+        return new PeerInfo(
+                name, key, false, registeredAt, lastSeen, List.of(), agentVersion, groups, ephemeral, site, false);
     }
 
     /** As it was when it came, where it may have gone since. */
     public PeerInfo asOnline() {
         return new PeerInfo(
-                name, key, true, registeredAt, lastSeenAt, addresses, agentVersion, groups, ephemeral, site);
+                name, key, true, registeredAt, lastSeenAt, addresses, agentVersion, groups, ephemeral, site, inGrace);
     }
 
     public boolean hasKey() {

@@ -61,6 +61,6 @@ class Sessions {
         tokens.end(name, token);
         presence.tell(new PeerEvent.SignedOut(name, Tokens.sessionOf(token)));
         presence.end(name);
-        peers.find(name).filter(PeerDocument::isEphemeral).ifPresent(removal::vanish);
+        peers.find(name).filter(peer -> peer.isEphemeral() && !peer.hasGrace()).ifPresent(removal::vanish);
     }
 }

@@ -41,6 +41,9 @@ class Tokens implements StoreIndexes {
     /** Use prolongs a keyless name's token, and is written down at most this often. */
     private static final Duration USE_NOTED_EVERY = Duration.ofMinutes(10);
 
+    /** The name in the document of an operator token that all trackers share. */
+    private static final String SHARED = "(shared)";
+
     private static final int TOKEN_BYTES = 32;
     private static final int MAX_TOKEN_TEXT = 128;
 
@@ -85,6 +88,21 @@ class Tokens implements StoreIndexes {
     void admitOperator(String text) {
         Instant now = clock.instant();
         mongo.save(new TokenDocument(hash(text), null, null, false, now, now.plus(OPERATOR_LIFE), null));
+    }
+
+    /** Admits the operator token that all trackers share, and ends the former one. */
+    void replaceSharedOperator(String text) {
+        Instant now = clock.instant();
+        mongo.save(new TokenDocument(hash(text), null, SHARED, false, now, now.plus(OPERATOR_LIFE), null));
+        mongo.remove(Query.query(where("name").is(SHARED).and("_id").ne(hash(text))), TokenDocument.class);
+    }
+
+    /** Does nothing if another tracker has replaced the token. */
+    void renewSharedOperator(String text) {
+        mongo.updateFirst(
+                Query.query(where("_id").is(hash(text))),
+                new Update().set("expiresAt", clock.instant().plus(OPERATOR_LIFE)),
+                TokenDocument.class);
     }
 
     /** Whose token this is; throws {@code not-signed-in} or {@code token-expired}. */

@@ -106,7 +106,7 @@ class Archives {
 
     private ArchiveView view(PeerInfo peer, Subscription archive, ArtifactId artifact) {
         Stored stored = mongo.findById(id(Membership.of(peer).text(), artifact), Stored.class);
-        boolean isRecovering = !peer.online() && grace.excuses(peer.lastSeenAt(), clock.instant());
+        boolean isRecovering = !peer.online() && (peer.inGrace() || grace.excuses(peer.lastSeenAt(), clock.instant()));
         return new ArchiveView(
                 peer.name().text(),
                 peer.online(),

@@ -34,6 +34,7 @@ class RolloutSweeper {
     private final Reconciler reconciler;
     private final MoveHistory history;
     private final Peers peers;
+    private final Subscribers subscribers;
 
     RolloutSweeper(
             RolloutStore rollouts,
@@ -43,7 +44,8 @@ class RolloutSweeper {
             SubscribedTags tags,
             Reconciler reconciler,
             MoveHistory history,
-            Peers peers) {
+            Peers peers,
+            Subscribers subscribers) {
         this.rollouts = rollouts;
         this.reports = reports;
         this.subscriptionStore = subscriptionStore;
@@ -52,6 +54,7 @@ class RolloutSweeper {
         this.reconciler = reconciler;
         this.history = history;
         this.peers = peers;
+        this.subscribers = subscribers;
     }
 
     /** Runs in the request that changed the tag. That change is stored, so a failure here must not fail the request. */
@@ -78,6 +81,9 @@ class RolloutSweeper {
         orLater(() -> {
             Membership.ended(subscriptionStore.members(), peers).forEach(subscriptionStore::delete);
             Membership.ended(reports.members(), peers).forEach(reports::deleteOfMember);
+            // No event marks the end of a grace period.
+            subscribers.forgetVanished(
+                    reports.members().stream().map(Membership::nameIn).toList());
             List<TagId> reported = reports.tags();
             Stream.concat(rollouts.ids().stream(), reported.stream())
                     .distinct()

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param host what others reach it at, beside the address that the tracker sees; empty for nothing else
  * @param limits of what is sent and received, to begin with
  * @param subscriptions those that the settings define
+ * @param recreatesFolders whether a subscribed folder without its state has been wiped, and is not a missing disk
  * @param software name and version, told to other peers
  */
 public record AgentSettings(
@@ -35,6 +36,7 @@ public record AgentSettings(
         Limits limits,
         Compression compression,
         List<Subscription> subscriptions,
+        boolean recreatesFolders,
         BucketSettings buckets,
         String software) {
     /** Held by the one process that is the agent of this home. */

@@ -94,7 +94,13 @@ record DownloadServices(
                 new Buckets(settings.buckets(), settings.storeFolder(), storage.library(), artifacts, settings.name()));
         TreeAccess access = new TreeAccess(jobs, indexes, held, seeder, network.announcer(), buckets);
         Subscriptions subscriptions = opened.add(new Subscriptions(
-                settings.home(), settings.subscriptions(), network.tracker(), artifacts, access, log::say));
+                settings.home(),
+                settings.subscriptions(),
+                settings.recreatesFolders(),
+                network.tracker(),
+                artifacts,
+                access,
+                log::say));
         network.people().forwardEventsTo(event -> {
             artifacts.grants().on(event);
             subscriptions.on(event);

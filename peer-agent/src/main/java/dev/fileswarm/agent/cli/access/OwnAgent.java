@@ -77,7 +77,9 @@ public final class OwnAgent {
         Home home = invocation.home();
         Config config = invocation.config();
         home.secretFiles().forEach(FileModes::undoFsGroup);
-        config.site(); // fails for an invalid label, which the status reporter would only log
+        config.site(invocation
+                .surroundings()
+                .environment()); // fails for an invalid label, which the status reporter would only log
         return new AgentSettings(
                 name,
                 home.folder(),
@@ -96,6 +98,7 @@ public final class OwnAgent {
                 limits.orConfigured(config),
                 config.choice("compression", Compression.class).orElse(Compression.AUTO),
                 ConfiguredSubscriptions.read(config, invocation.surroundings().userHome()),
+                config.flag("recreate-folders"),
                 new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
                 "fileswarm " + Program.version());
     }

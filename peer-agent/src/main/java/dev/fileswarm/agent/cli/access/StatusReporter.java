@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ public final class StatusReporter implements AutoCloseable {
     private final Agent agent;
     private final PeerName self;
     private final TrackerClient tracker;
-    private final Supplier<Config> config;
+    private final Supplier<Optional<String>> site;
     private final Path store;
     private final Thread thread = Thread.ofVirtual().name("status reporter").unstarted(this::run);
 
@@ -41,7 +42,8 @@ public final class StatusReporter implements AutoCloseable {
         this.self = self;
         this.tracker = invocation.tracker();
         // Read for each report, because "join --site" changes it while the agent runs.
-        this.config = () -> Config.read(home, invocation.surroundings().userHome());
+        this.site = () -> Config.read(home, invocation.surroundings().userHome())
+                .site(invocation.surroundings().environment());
         this.store = home.storeFolder();
     }
 
@@ -85,7 +87,7 @@ public final class StatusReporter implements AutoCloseable {
                     .filter(status -> status.subscription().bucket().isEmpty())
                     .forEach(subscription -> folders.add(Path.of(subscription.folder())));
             new MemberClient(tracker)
-                    .report(self, new MemberClient.Status(config.get().site().orElse(null), freeBytes(folders)));
+                    .report(self, new MemberClient.Status(site.get().orElse(null), freeBytes(folders)));
             return true;
         } catch (IOException | AgentException | CommandFailure e) {
             log.debug("Cannot report this machine's status: {}", e.getMessage());

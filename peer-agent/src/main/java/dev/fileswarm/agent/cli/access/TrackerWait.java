@@ -1,8 +1,11 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.fleet.metrics.MetricsServer;
+import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerProbe;
+import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +22,25 @@ public final class TrackerWait {
     private TrackerWait() {}
 
     /** Waits for one of the home's trackers. */
-    public static void await(Invocation invocation) throws InterruptedException {
+    public static void await(Invocation invocation) throws AgentException, InterruptedException {
         await(invocation, probe -> invocation.trackers().withPorts(probe).addresses());
     }
 
     /** Waits until a tracker answers or refuses, and reports each new reason. The caller's own request reports a refusal. */
     public static void await(Invocation invocation, Function<TrackerProbe, List<TrackerAddress>> addresses)
-            throws InterruptedException {
+            throws AgentException, InterruptedException {
         TrackerProbe probe = new TrackerProbe(Trackers.proxy(invocation));
+        if (probe.outage(addresses.apply(probe)).isEmpty()) return;
+        Optional<InetSocketAddress> metrics = MetricsAddress.configured(invocation.config());
+        try (MetricsServer server = metrics.isPresent() ? MetricsServer.startWithoutAgent(metrics.get()) : null) {
+            if (server != null) invocation.output().note("the metrics will be at " + server.url());
+            poll(invocation, probe, addresses);
+        }
+    }
+
+    private static void poll(
+            Invocation invocation, TrackerProbe probe, Function<TrackerProbe, List<TrackerAddress>> addresses)
+            throws InterruptedException {
         Set<String> reported = new HashSet<>();
         for (long pauseMillis = FIRST_PAUSE_MILLIS; ; pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS)) {
             List<TrackerAddress> asked = addresses.apply(probe);

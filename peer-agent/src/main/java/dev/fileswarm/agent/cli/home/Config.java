@@ -56,6 +56,7 @@ public final class Config {
             "metrics-port",
             "port-range",
             "proxy",
+            "recreate-folders",
             "compression",
             "bucket-cache-size",
             ConfiguredSubscriptions.KEY));
@@ -165,6 +166,18 @@ public final class Config {
     /** The label of this machine's location. */
     public Optional<String> site() {
         return text("site").map(text -> Labels.tryParse(text).orElseThrow(() -> invalid("site", Labels.RULE)));
+    }
+
+    /** The site in {@code FILESWARM_SITE}, or else that of the settings. */
+    public Optional<String> site(Map<String, String> environment) {
+        return siteIn(environment).or(this::site);
+    }
+
+    public static Optional<String> siteIn(Map<String, String> environment) {
+        String variable = environment.getOrDefault("FILESWARM_SITE", "").strip();
+        if (variable.isEmpty()) return Optional.empty();
+        return Optional.of(Labels.tryParse(variable)
+                .orElseThrow(() -> CommandFailure.usage("invalid site in FILESWARM_SITE", Labels.RULE)));
     }
 
     /** The folder that files offered by bare name are in. */

@@ -5,6 +5,7 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.io.Content;
@@ -12,8 +13,9 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
 
-/** Answers {@code GET /metrics} and {@code GET /ready}. */
+/** Answers {@code GET /metrics}, {@code GET /ready} and {@code GET /healthz}. */
 final class MetricsRoutes extends Handler.Abstract {
     /** A web page can make its own name resolve to loopback, but cannot be served under one of these. */
     private static final Pattern LOCAL_HOST = Pattern.compile("(?i)localhost|[0-9.]+|\\[.*]");
@@ -24,11 +26,17 @@ final class MetricsRoutes extends Handler.Abstract {
         }
     }
 
-    private final AgentMetrics metrics;
+    private static final Answer STARTING = Answer.text(503, "waiting for the tracker");
+
+    /** Null before the agent runs. */
+    private final @Nullable AgentMetrics metrics;
+
+    private final BooleanSupplier hasHome;
     private final boolean isOnLoopback;
 
-    MetricsRoutes(AgentMetrics metrics, boolean isOnLoopback) {
+    MetricsRoutes(@Nullable AgentMetrics metrics, BooleanSupplier hasHome, boolean isOnLoopback) {
         this.metrics = metrics;
+        this.hasHome = hasHome;
         this.isOnLoopback = isOnLoopback;
     }
 
@@ -54,11 +62,16 @@ final class MetricsRoutes extends Handler.Abstract {
         return switch (Request.getPathInContext(request)) {
             case "/metrics" -> scrape();
             case "/ready" -> readiness();
-            default -> Answer.text(404, "no such path; use /metrics or /ready");
+            case "/healthz" ->
+                hasHome.getAsBoolean()
+                        ? Answer.text(200, "healthy")
+                        : Answer.text(503, "the home has lost its key; restart the agent");
+            default -> Answer.text(404, "no such path; use /metrics, /ready or /healthz");
         };
     }
 
     private Answer scrape() throws AgentException, IOException {
+        if (metrics == null) return STARTING;
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         PrometheusTextFormatWriter.create().write(text, metrics.collect());
         return new Answer(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toString(StandardCharsets.UTF_8));
@@ -66,6 +79,7 @@ final class MetricsRoutes extends Handler.Abstract {
 
     /** Leaves out the reasons, which can hold a hook's output. */
     private Answer readiness() throws AgentException, IOException {
+        if (metrics == null) return STARTING;
         String missing = metrics.withoutLiveVersion().stream()
                 .map(status -> status.artifact() + " has no live version ("
                         + status.progress().state() + ")")

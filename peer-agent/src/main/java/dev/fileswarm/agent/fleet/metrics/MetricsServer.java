@@ -3,7 +3,10 @@ package dev.fileswarm.agent.fleet.metrics;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
@@ -12,6 +15,7 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.HostPort;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.jspecify.annotations.Nullable;
 
 /** The HTTP server for {@link MetricsRoutes}. It has its own port, so that monitoring needs no access to data or commands. */
 public final class MetricsServer implements AutoCloseable {
@@ -26,7 +30,19 @@ public final class MetricsServer implements AutoCloseable {
         this.url = url;
     }
 
-    public static MetricsServer start(InetSocketAddress address, AgentMetrics metrics) throws AgentException {
+    /** Serves an agent, which is healthy while its home has {@code keyFile}. */
+    public static MetricsServer start(InetSocketAddress address, AgentMetrics metrics, Path keyFile)
+            throws AgentException {
+        return listen(address, metrics, () -> Files.exists(keyFile));
+    }
+
+    /** Serves a process that waits for its first tracker: it is healthy, but not ready. */
+    public static MetricsServer startWithoutAgent(InetSocketAddress address) throws AgentException {
+        return listen(address, null, () -> true);
+    }
+
+    private static MetricsServer listen(
+            InetSocketAddress address, @Nullable AgentMetrics metrics, BooleanSupplier hasHome) throws AgentException {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 1);
         threads.setName("metrics");
         threads.setDaemon(true);
@@ -40,7 +56,8 @@ public final class MetricsServer implements AutoCloseable {
         connector.setPort(address.getPort());
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
-        server.setHandler(new MetricsRoutes(metrics, address.getAddress().isLoopbackAddress()));
+        server.setHandler(
+                new MetricsRoutes(metrics, hasHome, address.getAddress().isLoopbackAddress()));
         try {
             connector.open();
         } catch (IOException e) {

@@ -34,7 +34,11 @@ final class KnownFolders {
     /** Release 0.2.0 did not record its folders. */
     private final boolean hasUnrecordedFolders;
 
-    KnownFolders(Path home) {
+    /** Whether the settings rule out a missing disk. */
+    private final boolean recreatesFolders;
+
+    KnownFolders(Path home, boolean recreatesFolders) {
+        this.recreatesFolders = recreatesFolders;
         this.file = home.resolve("subscribed-folders.json");
         this.hasUnrecordedFolders = !Files.exists(file) && SubscriptionList.wasSaved(home);
         try {
@@ -46,7 +50,7 @@ final class KnownFolders {
     }
 
     boolean hasLostState(Subscription subscription) {
-        return folders.contains(subscription.folder()) && !Files.isDirectory(marker(subscription));
+        return !recreatesFolders && folders.contains(subscription.folder()) && !Files.isDirectory(marker(subscription));
     }
 
     /** Looks for versions that another home has left. Call it before the folder is set up. */
@@ -66,9 +70,9 @@ final class KnownFolders {
         inherited.remove(folder.path());
     }
 
-    /** Sets the folder up, unless it is known. */
+    /** Sets the folder up, unless it is known and may be a missing disk. */
     void remember(Subscription subscription) {
-        if (!folders.contains(subscription.folder())) setUp(subscription);
+        if (recreatesFolders || !folders.contains(subscription.folder())) setUp(subscription);
     }
 
     /** Sets the folder up, even if it has lost its state. */

@@ -79,6 +79,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     public Subscriptions(
             Path home,
             List<Subscription> configured,
+            boolean recreatesFolders,
             TrackerClient tracker,
             Artifacts artifacts,
             TreeAccess trees,
@@ -89,7 +90,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         this.artifacts = artifacts;
         this.list = SubscriptionList.load(home, configured);
         this.buckets = trees.buckets();
-        this.known = new KnownFolders(home);
+        this.known = new KnownFolders(home, recreatesFolders);
         Semaphore changes = new Semaphore(0);
         this.followers = new Followers(new FolderWorker.Context(
                 trees,

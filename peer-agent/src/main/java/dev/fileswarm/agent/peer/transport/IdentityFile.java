@@ -21,6 +21,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,11 +33,11 @@ final class IdentityFile {
 
     private IdentityFile() {}
 
-    static PeerIdentity loadOrCreate(Path file) throws IOException {
+    static PeerIdentity loadOrCreate(Path file, Supplier<PeerIdentity> source) throws IOException {
         try {
             return load(file);
         } catch (NoSuchFileException e) {
-            create(file);
+            create(file, source.get());
             return load(file);
         }
     }
@@ -69,12 +70,12 @@ final class IdentityFile {
     }
 
     /** Writes a new key pair under another name first, so that a crash leaves no half a file and two starters one key. */
-    private static void create(Path file) throws IOException {
+    private static void create(Path file, PeerIdentity identity) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Files.createDirectories(folder);
         FileModes.requireSupported(folder);
         Path fresh = folder.resolve(file.getFileName() + "." + UUID.randomUUID());
-        PeerIdentity identity = PeerIdentity.generate();
+
         String pem = pem(PRIVATE, identity.privateKey().getEncoded())
                 + pem(PUBLIC, identity.publicKey().getEncoded());
         try {

@@ -1,14 +1,18 @@
 package dev.fileswarm.agent.peer.transport;
 
+import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.base.model.PeerKey;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.spec.NamedParameterSpec;
 
 /** This peer's own Ed25519 key pair: what its name is bound to. */
 public final class PeerIdentity {
@@ -22,8 +26,26 @@ public final class PeerIdentity {
 
     /** A new key pair, kept nowhere. */
     public static PeerIdentity generate() {
+        return generate(new SecureRandom());
+    }
+
+    /** The same key pair for the same random secret. */
+    public static PeerIdentity derivedFrom(String secret) {
+        byte[] seed = Digest.newSha256().digest(("fileswarm/1 key\n" + secret).getBytes(StandardCharsets.UTF_8));
+        // Only the JDK's generator computes a public key, and it takes the private key from its source of randomness.
+        return generate(new SecureRandom() {
+            @Override
+            public void nextBytes(byte[] bytes) {
+                System.arraycopy(seed, 0, bytes, 0, bytes.length);
+            }
+        });
+    }
+
+    private static PeerIdentity generate(SecureRandom random) {
         try {
-            KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
+            generator.initialize(NamedParameterSpec.ED25519, random);
+            KeyPair pair = generator.generateKeyPair();
             return new PeerIdentity(pair.getPrivate(), pair.getPublic());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no Ed25519", e);
@@ -36,7 +58,12 @@ public final class PeerIdentity {
      * @throws IOException if that fails, if the file is readable for others, or is not one; the message is for people
      */
     public static PeerIdentity loadOrCreate(Path file) throws IOException {
-        return IdentityFile.loadOrCreate(file);
+        return IdentityFile.loadOrCreate(file, PeerIdentity::generate);
+    }
+
+    /** Writes this key pair unless the file exists, and returns whether the file now holds it. */
+    public boolean storeIn(Path file) throws IOException {
+        return IdentityFile.loadOrCreate(file, () -> this).key().equals(key());
     }
 
     /**

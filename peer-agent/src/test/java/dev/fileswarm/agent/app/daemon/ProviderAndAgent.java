@@ -93,6 +93,7 @@ abstract class ProviderAndAgent {
                 Limits.NONE,
                 Compression.AUTO,
                 List.of(),
+                /* recreatesFolders= */ false,
                 new BucketSettings(
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),

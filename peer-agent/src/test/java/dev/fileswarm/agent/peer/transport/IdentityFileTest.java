@@ -20,8 +20,8 @@ class IdentityFileTest {
         try (FileSystem volume = FileSystems.newFileSystem(folder.resolve("volume.zip"), Map.of("create", true))) {
             Path file = volume.getPath("/home/key");
 
-            assertThat(IdentityFile.loadOrCreate(file).key())
-                    .isEqualTo(IdentityFile.loadOrCreate(file).key());
+            assertThat(PeerIdentity.loadOrCreate(file).key())
+                    .isEqualTo(PeerIdentity.loadOrCreate(file).key());
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.access.StatusReporter;
 import dev.fileswarm.agent.cli.access.TrackerWait;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Labels;
@@ -92,6 +93,7 @@ public final class JoinCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (site != null) site = Labels.site(site);
+        Optional<String> labeled = Config.siteIn(surroundings().environment()).or(() -> Optional.ofNullable(site));
         TrackerProxy proxy = Trackers.proxy(invocation());
         JoinLink given = parse();
         if (awaitsTracker)
@@ -128,15 +130,16 @@ public final class JoinCommand extends Command {
         Map<String, Object> fields = fields(parsed, info);
         fields.putAll(takeName(info));
         if (isInvited) tell(done + parsed.address().url());
-        if (site != null && config().name().isPresent() && !SignedOut.is(invocation())) reportSite();
+        if (labeled.isPresent() && config().name().isPresent() && !SignedOut.is(invocation()))
+            reportSite(labeled.get());
         if (site != null && isKnown) output().note("this machine's site is now " + site);
         output().event(isFollowed() ? "joined" : "result", fields);
         return ExitStatus.OK;
     }
 
-    private void reportSite() throws IOException {
+    private void reportSite(String label) throws IOException {
         if (!invocation().tracker().supports(TrackerFeature.MEMBERS)) return;
-        MemberClient.Status status = new MemberClient.Status(site, StatusReporter.freeBytes(List.of(home().folder())));
+        MemberClient.Status status = new MemberClient.Status(label, StatusReporter.freeBytes(List.of(home().folder())));
         member().write(tracker -> {
             new MemberClient(tracker).report(member().requireName(), status);
             return status;

@@ -10,7 +10,7 @@ import picocli.CommandLine.ParseResult;
 
 /** The actions of {@code admin}, each with the operands and options that it takes. */
 enum Action {
-    INVITE("", 0, 0, "--uses --expires --group --site --ephemeral --reusable-names --note --standing"),
+    INVITE("", 0, 0, "--uses --expires --group --site --ephemeral --reusable-names --note --address --standing"),
     INVITATIONS("", 0, 0, "--all"),
     REVOKE("ID", 1, 1, ""),
     MEMBERS("[NAME]", 0, 1, "--group --site --invitation --online --offline --banned --outdated --unreachable --all"),

@@ -149,7 +149,7 @@ public final class AdminCommand extends Command {
     }
 
     private void invite(InvitationActions invitations, List<String> options) throws IOException {
-        if (!invite.standing) invitations.create(invite.terms(groups, site));
+        if (!invite.standing) invitations.create(invite.terms(groups, site), invite.hostAndPort());
         else if (options.size() == 1) invitations.replaceStanding();
         else
             throw CommandFailure.usage("the standing invitation has no terms", "use --standing alone, or leave it out");

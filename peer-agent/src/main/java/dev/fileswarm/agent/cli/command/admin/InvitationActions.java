@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, lists and revokes invitations. */
@@ -36,12 +37,12 @@ final class InvitationActions {
                 Advice.of("look it up: ").command("admin invitations"));
     }
 
-    void create(Invitation.Terms terms) throws IOException {
-        print(operator.client().invite(terms));
+    void create(Invitation.Terms terms, Optional<String> hostAndPort) throws IOException {
+        print(operator.client().invite(terms), hostAndPort);
     }
 
     void replaceStanding() throws IOException {
-        print(operator.client().replaceStandingInvitation());
+        print(operator.client().replaceStandingInvitation(), Optional.empty());
         output.note("the former standing join link no longer works; its machines remain members");
     }
 
@@ -79,24 +80,32 @@ final class InvitationActions {
         output.result(Map.of("invitation", RecordFields.of(revoked)));
     }
 
-    private void print(Invitation.Issued issued) throws IOException {
+    private void print(Invitation.Issued issued, Optional<String> hostAndPort) throws IOException {
         Invitation invitation = issued.invitation();
-        String link = issued.link() != null ? issued.link() : operator.tracker().url() + "#." + issued.secret();
+        String link = withAddress(
+                issued.link() != null ? issued.link() : operator.tracker().url() + "#." + issued.secret(), hostAndPort);
+        String installLine = issued.installLine() == null ? null : withAddress(issued.installLine(), hostAndPort);
         output.line(link);
         output.note("invitation " + invitation.id() + " admits "
                 + (invitation.uses() == null ? "any number of machines" : Count.of(invitation.uses(), "machine"))
                 + " until " + (invitation.expiresAt() == null ? "it is revoked" : expiry(invitation))
                 + "; its link is shown only once");
-        if (issued.installLine() != null && !output.isJson() && !invocation.options().quiet) {
+        if (installLine != null && !output.isJson() && !invocation.options().quiet) {
             output.note("to install the agent and join, run this on a new machine:");
             // A note would be wrapped, which breaks a pasted command.
-            invocation.surroundings().err().println(Printable.of(issued.installLine()));
+            invocation.surroundings().err().println(Printable.of(installLine));
         }
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("link", link);
-        fields.put("installLine", issued.installLine());
+        fields.put("installLine", installLine);
         fields.put("invitation", RecordFields.of(invitation));
         output.result(fields);
+    }
+
+    private static String withAddress(String text, Optional<String> hostAndPort) {
+        return hostAndPort
+                .map(address -> text.replaceAll("://[^/#]+", "://" + address))
+                .orElse(text);
     }
 
     private static String expiry(Invitation invitation) {

@@ -3,7 +3,9 @@ package dev.fileswarm.agent.cli.command.admin;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.tracker.Invitation;
+import dev.fileswarm.agent.tracker.TrackerAddress;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -33,6 +35,13 @@ final class InviteOptions {
     @Nullable
     String note;
 
+    @Option(
+            names = "--address",
+            paramLabel = "HOST:PORT",
+            description = "With invite: put this address of the tracker into the link.")
+    @Nullable
+    String address;
+
     @Option(names = "--standing", description = "With invite: replace the tracker's own join link.")
     boolean standing;
 
@@ -49,6 +58,17 @@ final class InviteOptions {
                     "add --uses N or --uses unlimited");
         }
         return new Invitation.Terms(count, parseLifetimeSeconds(), groups, site, ephemeral, reusableNames, note);
+    }
+
+    /** The value of {@code --address}, always with a port. */
+    Optional<String> hostAndPort() {
+        try {
+            return Optional.ofNullable(address)
+                    .map(text -> TrackerAddress.parse("https://" + text.replaceFirst("^https://", "")))
+                    .map(parsed -> parsed.host() + ":" + parsed.port());
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage("invalid value for --address", "use HOST:PORT, such as files.example:8420");
+        }
     }
 
     private int parseUses() {

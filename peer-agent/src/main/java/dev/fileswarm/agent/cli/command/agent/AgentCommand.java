@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.LimitOptions;
+import dev.fileswarm.agent.cli.access.MetricsAddress;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.access.StatusReporter;
 import dev.fileswarm.agent.cli.access.TrackerWait;
@@ -50,6 +51,11 @@ public abstract class AgentCommand extends Command {
     @Mixin
     LimitOptions limits = new LimitOptions();
 
+    /** Whether the given options make this command run the agent. */
+    public boolean runsAgent() {
+        return true;
+    }
+
     /** Runs the agent, with the gateway if the settings ask for it. */
     final ExitStatus runAgent(String name, String bind) throws IOException, AgentException, InterruptedException {
         return runAgent(name, bind, GatewayOptions.configured(invocation()));
@@ -89,14 +95,15 @@ public abstract class AgentCommand extends Command {
     }
 
     private MetricsServer serveMetrics(Agent agent, InetSocketAddress address) throws AgentException {
-        Optional<String> configuredSite = config().site();
+        Optional<String> configuredSite = config().site(surroundings().environment());
         MetricsServer server = MetricsServer.start(
                 address,
                 new AgentMetrics(
                         agent,
                         agent.monitor(),
                         agent::isOnline,
-                        () -> agent.monitor().site().or(() -> configuredSite)));
+                        () -> agent.monitor().site().or(() -> configuredSite)),
+                home().keyFile());
         say("the metrics are at " + server.url());
         return server;
     }
@@ -177,7 +184,7 @@ public abstract class AgentCommand extends Command {
         else output().done(line);
     }
 
-    private PeerName chooseName(String wanted) throws IOException, InterruptedException {
+    private PeerName chooseName(String wanted) throws IOException, AgentException, InterruptedException {
         String known = config().name().orElse(null);
         if (wanted == null && known == null) {
             throw CommandFailure.usage("a name is required the first time", Advice.ofCommand("peer NAME"));

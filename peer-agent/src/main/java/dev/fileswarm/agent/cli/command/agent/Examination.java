@@ -8,6 +8,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.MetricsAddress;
 import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;

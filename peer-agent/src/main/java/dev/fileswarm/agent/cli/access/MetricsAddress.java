@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.cli.command.agent;
+package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.cli.home.Config;
 import java.net.InetAddress;
@@ -8,14 +8,14 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads from the settings where the agent serves its metrics. */
 @NullMarked
-final class MetricsAddress {
+public final class MetricsAddress {
     private static final String PORT = "metrics-port";
     private static final String BIND = "metrics-bind";
 
     private MetricsAddress() {}
 
     /** Empty unless the settings give a port. Fails if a value is invalid. */
-    static Optional<InetSocketAddress> configured(Config config) {
+    public static Optional<InetSocketAddress> configured(Config config) {
         Optional<String> port = config.text(PORT);
         if (port.isEmpty() && config.text(BIND).isPresent())
             throw config.invalid(BIND, "it needs a port too, such as metrics-port = 7381");

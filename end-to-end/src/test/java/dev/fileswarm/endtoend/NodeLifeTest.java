@@ -1,0 +1,142 @@
+package dev.fileswarm.endtoend;
+
+import static dev.fileswarm.endtoend.MountedCluster.probe;
+import static dev.fileswarm.endtoend.MountedCluster.shell;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The agents of a chart through installation, upgrades and wiped disks. */
+@Tag("slow")
+class NodeLifeTest {
+    private static final String NODE = "ip-10-1-2-3";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void a_node_survives_restarts_and_wiped_disks() throws Exception {
+        try (MountedCluster cluster = new MountedCluster(folder)) {
+            Fileswarm node = cluster.pod(NODE).with("FILESWARM_SITE", "eu-west-1a");
+            configure("0");
+            Running agent = node.start("peer");
+            String name = nameOf(agent);
+            assertThat(name).matches(NODE + "-\\w{8}");
+            assertThat(probe(portOf(agent), "/healthz")).isEqualTo(200);
+            assertThat(probe(portOf(agent), "/ready")).isEqualTo(503);
+            assertThat(members(cluster)).contains(name, "nodes", "eu-west-1a");
+
+            Fileswarm anna = cluster.publisher();
+            anna.run("push", cluster.model("one"), "--readers=@nodes", "--wait").expect(0);
+            anna.run("push", cluster.model("two"), "--canary=1", "--pause", "--wait", "--require=canaries")
+                    .expect(0);
+            anna.run("stop").expect(0); // so the node cannot download anything
+
+            agent.stop();
+            assertThat(members(cluster)).doesNotContain(name);
+            cluster.tracker().kill();
+            agent = node.asProcess().start("peer");
+            assertThat(probe(portOf(agent), "/healthz")).isEqualTo(200);
+            cluster.startTracker();
+            await().atMost(Fileswarm.TIMEOUT)
+                    .until(() -> node.run("subscriptions", "--json").out().contains("\"state\":\"live\""));
+            assertThat(members(cluster)).contains(name);
+            anna.start("peer").await("is online");
+            anna.run("rollout", "promote", "model", "--wait").expect(0);
+
+            shell(folder, "chmod -R u+w cache && mv cache wiped-cache");
+            awaitWeights();
+
+            shell(folder, "mv " + NODE + " wiped-home");
+            assertThat(probe(portOf(agent), "/healthz")).isEqualTo(503);
+            agent.stop();
+            shell(folder, "mv cache wiped-again");
+            configure("0");
+            assertThat(nameOf(node.start("peer"))).startsWith(NODE).isNotEqualTo(name);
+            awaitWeights();
+            assertThat(cluster.logs())
+                    .doesNotContain(MountedCluster.SECRET, "inv_")
+                    .doesNotContainPattern("#[\\w-]{43}\\.");
+        }
+    }
+
+    @Test
+    void members_return_and_new_nodes_wait_while_all_secrets_are_replaced() throws Exception {
+        try (MountedCluster cluster = new MountedCluster(folder)) {
+            Running gateway = cluster.pod("gateway").start("gateway", "--port=0");
+            String name = nameOf(gateway);
+            gateway.stop();
+            Running mirror = startMirror(cluster, "first-home");
+            assertThat(nameOf(mirror)).isEqualTo("mirror");
+            mirror.stop();
+            cluster.tracker().stop();
+            shell(folder, "cp -RL secrets former");
+            cluster.generateSecrets();
+
+            configure("0");
+            Running node = cluster.pod(NODE).start("peer");
+            node.await("waiting for the tracker");
+            int health = probe(portOf(node), "/healthz");
+            cluster.startTracker();
+
+            assertThat(health).isEqualTo(200);
+            assertThat(nameOf(node)).startsWith(NODE);
+            assertThat(nameOf(cluster.pod("gateway").start("gateway", "--port=0")))
+                    .isEqualTo(name);
+            assertThat(nameOf(startMirror(cluster, "second-home"))).isEqualTo("mirror");
+            assertThat(cluster.pod("late")
+                            .with("FILESWARM_JOIN_SECRET_FILE", folder + "/former/nodes")
+                            .run("who")
+                            .err())
+                    .contains("has been revoked");
+            assertThat(cluster.home("tracker")
+                            .run("admin", "members", "--token-file", folder + "/former/token")
+                            .err())
+                    .contains("rejected the operator token");
+        }
+    }
+
+    private static Running startMirror(MountedCluster cluster, String home) {
+        return cluster.pod(home)
+                .with("FILESWARM_JOIN_SECRET_FILE", cluster.file("lasting"))
+                .with("FILESWARM_KEY_SECRET_FILE", cluster.file("key"))
+                .start("peer", "mirror");
+    }
+
+    private void configure(String metricsPort) throws IOException {
+        Path settings = Files.createDirectories(folder.resolve(NODE)).resolve("config.toml");
+        Files.writeString(settings, """
+                metrics-port = %s
+                recreate-folders = true
+                [[subscription]]
+                artifact = "anna/model"
+                into = "%s/cache"
+                """.formatted(metricsPort, folder));
+        Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("r--r--r--"));
+    }
+
+    private void awaitWeights() {
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(folder.resolve("cache/current/weights")).hasContent("two"));
+    }
+
+    private static String members(MountedCluster cluster) {
+        return cluster.home("tracker").run("admin", "members").expect(0).out();
+    }
+
+    private static String nameOf(Running agent) {
+        return agent.await("(\\S+) is online at").group(1);
+    }
+
+    private static String portOf(Running agent) {
+        return agent.await(":(\\d+)/metrics").group(1);
+    }
+}

@@ -1,0 +1,118 @@
+package dev.fileswarm.agent.cli;
+
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.agent.tracker.CertificatePin;
+import dev.fileswarm.agent.tracker.JoinLink;
+import dev.fileswarm.agent.tracker.TrackerAddress;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads from the environment, and from the files that it names, how this machine joins. No error quotes a file's content. */
+@NullMarked
+record JoinEnvironment(Surroundings surroundings) {
+    static final String LINK = "FILESWARM_JOIN_LINK";
+
+    private static final String CERTIFICATE_FILE = "FILESWARM_JOIN_CERTIFICATE_FILE";
+    private static final String SECRET_FILE = "FILESWARM_JOIN_SECRET_FILE";
+    private static final String KEY_SECRET_FILE = "FILESWARM_KEY_SECRET_FILE";
+    private static final int MAX_FILE_BYTES = 64 * 1_024;
+
+    boolean hasLink() {
+        return isSet(LINK);
+    }
+
+    /** The join link, with the fingerprint and the secret of the files. */
+    String link() {
+        if (!isSet(CERTIFICATE_FILE) && !isSet(SECRET_FILE)) return variable(LINK);
+        JoinLink given = parseLink();
+        String secret = isSet(SECRET_FILE) ? JoinLink.secretFrom(secret(SECRET_FILE)) : given.secret();
+        return new JoinLink(pinnedAddress().orElse(given.address()), secret, given.hasPort()).text();
+    }
+
+    /** The link's address with the key of the certificate file; empty without such a file. */
+    Optional<TrackerAddress> pinnedAddress() {
+        if (!isSet(CERTIFICATE_FILE)) return Optional.empty();
+        TrackerAddress address = parseLink().address();
+        if (!address.secure())
+            throw CommandFailure.usage(CERTIFICATE_FILE + " needs HTTPS", "begin " + LINK + " with https://");
+        try {
+            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(read(CERTIFICATE_FILE)));
+            return Optional.of(
+                    new TrackerAddress(true, address.host(), address.port(), CertificatePin.of(certificate)));
+        } catch (CertificateException e) {
+            throw CommandFailure.usage(
+                    describe(CERTIFICATE_FILE) + " holds no PEM certificate",
+                    "name the file that the tracker has as --certificate");
+        }
+    }
+
+    boolean hasKey() {
+        return isSet(KEY_SECRET_FILE);
+    }
+
+    /** Gives a new home the key of the key secret. Another key is never replaced. */
+    void provideKey(Home home) throws IOException {
+
+        PeerIdentity identity = PeerIdentity.derivedFrom(secret(KEY_SECRET_FILE));
+        PrivateFiles.createFolder(home.folder());
+        if (identity.storeIn(home.keyFile())) return;
+        throw CommandFailure.notAllowed(
+                "another-identity",
+                home.keyFile() + " is not the key of " + describe(KEY_SECRET_FILE),
+                "the secret has changed, or the home is older than it",
+                "restore the secret, or use a new home");
+    }
+
+    private JoinLink parseLink() {
+        try {
+            return JoinLink.parse(variable(LINK));
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage("invalid " + LINK + ": " + e.getMessage(), "set it to https://HOST:PORT");
+        }
+    }
+
+    private String secret(String name) {
+        String text = new String(read(name), StandardCharsets.US_ASCII).strip();
+        if (text.matches("[A-Za-z0-9_+/=-]{24,128}")) return text;
+        throw CommandFailure.usage(describe(name) + " holds no secret", "it needs 24 to 128 random letters and digits");
+    }
+
+    private byte[] read(String name) {
+        Path file = surroundings.resolve(Path.of(variable(name)));
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(MAX_FILE_BYTES);
+        } catch (IOException e) {
+            throw CommandFailure.usage(
+                    "cannot read " + describe(name),
+                    Files.isRegularFile(file)
+                            ? "let this account read it; in a pod, set fsGroup"
+                            : "check that the file exists");
+        }
+    }
+
+    private String describe(String name) {
+        return variable(name) + " (" + name + ")";
+    }
+
+    private boolean isSet(String name) {
+        return !variable(name).isEmpty();
+    }
+
+    private String variable(String name) {
+        return surroundings.environment().getOrDefault(name, "").strip();
+    }
+}
