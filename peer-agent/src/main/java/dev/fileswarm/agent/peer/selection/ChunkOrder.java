@@ -1,12 +1,23 @@
 package dev.fileswarm.agent.peer.selection;
 
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /**
  * The order in which chunks of equal rarity are preferred: shuffled by a seed, so that the members of a swarm begin at
  * different chunks and soon have something to give each other, or as they stand in the file.
  */
 final class ChunkOrder {
+    /** A smaller content is likely to be in the page cache. */
+    private static final long MIN_BYTES_FOR_RUNS = 2L << 30;
+
+    private static final long MAX_RUN_BYTES = 32 << 20;
+
+    /** So that the members of a swarm seldom begin at the same run. */
+    private static final int MIN_RUNS = 256;
+
     private final int[] chunkAt;
     private final int[] rankOf;
 
@@ -31,6 +42,17 @@ final class ChunkOrder {
             chunks[other] = chunk;
         }
         return new ChunkOrder(chunks);
+    }
+
+    /** Shuffles a large content in runs of adjacent chunks, which disks read and write faster than scattered ones. */
+    static ChunkOrder shuffledInRuns(ChunkLayout layout, long seed) {
+        int chunkCount = layout.chunkCount();
+        if (layout.sizeBytes() < MIN_BYTES_FOR_RUNS) return shuffled(chunkCount, seed);
+        int runChunks = (int) Math.max(1, Math.min(MAX_RUN_BYTES / layout.maxChunkLength(), chunkCount / MIN_RUNS));
+        int[] runs = shuffled(Math.ceilDiv(chunkCount, runChunks), seed).chunkAt;
+        return new ChunkOrder(Arrays.stream(runs)
+                .flatMap(run -> IntStream.range(run * runChunks, Math.min(chunkCount, (run + 1) * runChunks)))
+                .toArray());
     }
 
     int chunkAt(int rank) {

@@ -44,7 +44,7 @@ public final class Selection {
 
     /** @param missing the chunks that are wanted and not held yet */
     public static Selection rarestFirst(ChunkLayout layout, ChunkSet missing, DownLimit limit, long seed) {
-        ChunkOrder order = ChunkOrder.shuffled(layout.chunkCount(), seed);
+        ChunkOrder order = ChunkOrder.shuffledInRuns(layout, seed);
         return new Selection(layout, new ChunkBoard(layout, missing, false, order), limit);
     }
 
