@@ -21,13 +21,13 @@ final class Activation {
 
     private final SubscribedFolder folder;
     private final Subscription subscription;
-    private final Hook hook;
+    private final SwitchHooks hooks;
     private final Consumer<Advice> notices;
 
-    Activation(SubscribedFolder folder, Subscription subscription, Hook hook, Consumer<Advice> notices) {
+    Activation(SubscribedFolder folder, Subscription subscription, SwitchHooks hooks, Consumer<Advice> notices) {
         this.folder = folder;
         this.subscription = subscription;
-        this.hook = hook;
+        this.hooks = hooks;
         this.notices = notices;
     }
 
@@ -56,7 +56,7 @@ final class Activation {
 
     /** A container that the version kills is restarted, and would otherwise be killed for ever without reporting it. */
     private void runHookAgain(FolderRecord.Switch change) throws IOException, InterruptedException {
-        Optional<String> obstacle = hook.whyNotRepeated(change);
+        Optional<String> obstacle = hooks.whyNotRepeated(change);
         if (obstacle.isPresent()) {
             fail(change, failureOf(change, obstacle.get()).asFatal());
             return;
@@ -70,7 +70,7 @@ final class Activation {
     private void runHook(FolderRecord.Switch change) throws IOException, InterruptedException {
         if (subscription.onUpdate() != null)
             notices.accept(Advice.of("running the hook for " + versionOf(change) + " in " + folder.path()));
-        Optional<String> problem = hook.run(folder, change);
+        Optional<String> problem = hooks.run(folder, change);
         if (problem.isPresent()) {
             fail(change, failureOf(change, problem.get()));
             return;
@@ -105,7 +105,7 @@ final class Activation {
     private void revert(FolderRecord.Switch change, FolderRecord.Failure cause)
             throws IOException, InterruptedException {
         folder.link(change.to());
-        Optional<String> problem = hook.run(folder, change).map(text -> SubscriberReport.REVERT_MARKER + ", " + text);
+        Optional<String> problem = hooks.run(folder, change).map(text -> SubscriberReport.REVERT_MARKER + ", " + text);
         folder.save(folder.state()
                 .failed(problem.map(cause::followedBy).orElse(cause))
                 .liveAt(change.to()));

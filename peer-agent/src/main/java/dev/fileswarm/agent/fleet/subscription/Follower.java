@@ -9,7 +9,6 @@ import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
-import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -30,7 +29,7 @@ final class Follower extends FolderWorker {
     private static final Duration CHECK_INTERVAL_PER_FILE = Duration.ofMillis(1);
 
     private final boolean isRetry;
-    private final Hook hook;
+    private final SwitchHooks hooks;
 
     // Used by the follower's thread only.
 
@@ -45,8 +44,7 @@ final class Follower extends FolderWorker {
     Follower(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
         super(subscription, name, context);
         this.isRetry = isRetry;
-        this.hook = new Hook(subscription, reference, status, SystemShutdown::isUnderWay);
-
+        this.hooks = new SwitchHooks(subscription, reference, status);
         this.firstVersion = new FirstVersion(subscription, status, context);
     }
 
@@ -73,7 +71,7 @@ final class Follower extends FolderWorker {
         try (SubscribedFolder folder = open()) {
             context.known().adopt(folder);
 
-            new Activation(folder, subscription, hook, context.notices()).resume();
+            new Activation(folder, subscription, hooks, context.notices()).resume();
             if (isRetry) folder.save(folder.state().retried());
         } catch (AgentException | IOException | CancellationException e) {
             log.info("{} is not recovered yet: {}", path, e.getMessage()); // the first goal tries again, and reports
@@ -123,7 +121,7 @@ final class Follower extends FolderWorker {
     private Optional<String> update(Goal goal, SubscribedFolder folder, KeptVersions versions)
             throws AgentException, IOException, InterruptedException {
         try {
-            Activation activation = new Activation(folder, subscription, hook, context.notices());
+            Activation activation = new Activation(folder, subscription, hooks, context.notices());
             activation.resume();
             failure = folder.state().failure();
             if (showsFailure(goal)) return Optional.empty();

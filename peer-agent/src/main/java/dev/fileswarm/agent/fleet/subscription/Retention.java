@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.fleet.hook.Processes;
 import dev.fileswarm.agent.fleet.subscription.FolderRecord.Condition;
 import dev.fileswarm.agent.fleet.subscription.FolderRecord.Version;
 import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;

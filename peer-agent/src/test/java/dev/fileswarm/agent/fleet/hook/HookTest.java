@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.fleet.subscription;
+package dev.fileswarm.agent.fleet.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,13 +18,13 @@ class HookTest {
     @TempDir
     Path path;
 
-    private final FollowerStatus status = new FollowerStatus(() -> {});
+    private volatile boolean isStopping;
 
     @Test
     void a_failure_while_the_machine_shuts_down_is_an_interruption() {
         assertThatThrownBy(() -> runFailingHook(() -> {
                     // The agent may be the last service to stop.
-                    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(status::stop);
+                    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> isStopping = true);
                     return true;
                 }))
                 .isInstanceOf(CancellationException.class);
@@ -32,14 +32,11 @@ class HookTest {
 
     @Test
     void any_other_failure_counts() throws Exception {
-        assertThat(runFailingHook(() -> false)).contains("the hook exited with status 1");
+        assertThat(runFailingHook(() -> false)).contains("exited with status 1");
     }
 
     private Optional<String> runFailingHook(BooleanSupplier isShuttingDown) throws Exception {
-        Subscription subscription = new Subscription("anna/app", path.toString(), 2, null, "exit 1", 60, false);
-        try (SubscribedFolder folder = SubscribedFolder.open(path, "anna/app")) {
-            return new Hook(subscription, Reference.parse("anna/app"), status, isShuttingDown)
-                    .run(folder, new FolderRecord.Switch(null, 1L, 1, 0, false, null));
-        }
+        Hook.Run run = new Hook.Run(Reference.parse("anna/app"), path.resolve("current"), path.resolve("log"), 1, null, false);
+        return new Hook("exit 1", 60, () -> isStopping, isShuttingDown).run(run, () -> false);
     }
 }

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.fleet.subscription;
+package dev.fileswarm.agent.fleet.hook;
 
 import java.util.BitSet;
 import java.util.List;

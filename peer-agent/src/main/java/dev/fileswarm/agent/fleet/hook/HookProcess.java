@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.fleet.subscription;
+package dev.fileswarm.agent.fleet.hook;
 
 import java.io.IOException;
 import java.nio.file.Files;

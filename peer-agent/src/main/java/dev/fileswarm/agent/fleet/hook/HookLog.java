@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.fleet.subscription;
+package dev.fileswarm.agent.fleet.hook;
 
 import dev.fileswarm.agent.content.store.PlainFiles;
 import java.io.IOException;

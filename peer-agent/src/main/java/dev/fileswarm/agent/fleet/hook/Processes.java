@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.fleet.subscription;
+package dev.fileswarm.agent.fleet.hook;
 
 import java.io.File;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads what Linux's {@code /proc} shows this account about other processes. Elsewhere it finds nothing. */
-final class Processes {
+public final class Processes {
     // Positions in /proc/PID/stat, after the command's name.
     private static final int STATE = 0;
     private static final int SESSION = 3;
@@ -32,7 +32,7 @@ final class Processes {
     }
 
     /** Names another process that runs from the folder, works in it, has one of its files open, or was given its path. */
-    static Optional<String> findUser(Path folder) throws IOException {
+    public static Optional<String> findUser(Path folder) throws IOException {
         if (!Files.exists(folder)) return Optional.empty();
         Path real = folder.toRealPath();
         return ProcessHandle.allProcesses()
