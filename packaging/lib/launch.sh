@@ -23,6 +23,7 @@ launch() {
     case $* in "help tracker" | "help store") set -- "$2" --help ;; esac
     case ${1:-} in
         tracker | store) launch_tracker "$@" ;;
+        attach) launch_attach "$@" ;;
         *) launch_agent "$@" ;;
     esac
 }
@@ -32,6 +33,12 @@ launch_tracker() {
     select_cache tracker "$tracker_jar" "$@"
     check_cache tracker "$tracker_jar"
     exec_java tracker '' -jar "$tracker_jar" "$@"
+}
+
+# A start-up cache would add more resident memory than a sidecar needs for its work.
+launch_attach() {
+    cache=
+    exec_java attach '' -jar "$agent_jar" "$@"
 }
 
 launch_agent() {
@@ -84,6 +91,7 @@ exec_java() {
     shift 2
     collector=$lib/jvm/serial-gc.args
     case "$profile $user_options" in
+        attach*) collector= ;;
         tracker* | *-XX:+Use*GC*) collector= ;; # the JVM refuses to start with two collectors
     esac
     set -f # options may contain the JVM's own patterns

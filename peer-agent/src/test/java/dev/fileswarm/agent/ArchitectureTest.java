@@ -71,6 +71,7 @@ class ArchitectureTest {
             swarm.download.engine                   | content.tree swarm.library peer.transport
             service fleet gateway                   | swarm.download.engine
             fleet app.page app.localapi             | peer swarm
+            fleet.attach fleet.hook                 | tracker sharing fleet.subscription
             gateway                                 | fleet
             app.page app.localapi                   | tracker sharing fleet gateway
             cli                                     | swarm peer.wire peer.session
@@ -147,7 +148,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheTransportsAndTheLocalApiOpenSockets() {
+    void onlyTheTransportsAndLocalChannelsOpenSockets() {
         DescribedPredicate<JavaClass> sockets = assignableTo(java.net.Socket.class)
                 .or(assignableTo(java.net.ServerSocket.class))
                 .or(assignableTo(java.net.DatagramSocket.class))
@@ -158,7 +159,10 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        ROOT + ".peer.transport.tcp..", ROOT + ".peer.transport.udp..", ROOT + ".app.localapi..")
+                        ROOT + ".peer.transport.tcp..",
+                        ROOT + ".peer.transport.udp..",
+                        ROOT + ".app.localapi..",
+                        ROOT + ".fleet.attach..")
                 .and()
                 .doNotHaveFullyQualifiedName(ROOT + ".tracker.TrackerProxy$DirectSockets")
                 .should()

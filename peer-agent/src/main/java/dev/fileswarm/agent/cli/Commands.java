@@ -63,6 +63,7 @@ import dev.fileswarm.agent.cli.command.share.VerifyCommand;
 import dev.fileswarm.agent.cli.command.share.WithdrawCommand;
 import dev.fileswarm.agent.cli.command.share.WritersCommand;
 import dev.fileswarm.agent.cli.command.shell.ShellCommand;
+import dev.fileswarm.agent.cli.command.subscribe.AttachCommand;
 import dev.fileswarm.agent.cli.command.subscribe.SubscribeCommand;
 import dev.fileswarm.agent.cli.command.subscribe.SubscriptionsCommand;
 import dev.fileswarm.agent.cli.command.subscribe.UnsubscribeCommand;
@@ -85,6 +86,7 @@ import picocli.CommandLine;
 final class Commands {
     static final Commands ALL = new Commands(List.of(
             AdminCommand.class,
+            AttachCommand.class,
             BlockCommand.class,
             BlocksCommand.class,
             BroadcastCommand.class,

@@ -70,6 +70,7 @@ public enum ErrorCode {
 
     SUBSCRIPTION_NOT_FOUND("subscription-not-found", Kind.NOT_FOUND),
     SUBSCRIPTION_CONFLICT("subscription-conflict", Kind.FAILED),
+    NOT_ATTACHABLE("not-attachable", Kind.FAILED),
     ROLLOUTS_UNSUPPORTED("rollouts-unsupported", Kind.NOT_FOUND),
     TRACKER_TOO_OLD("tracker-too-old", Kind.FAILED),
 

@@ -112,7 +112,13 @@ class JsonPageTest {
                     "anna/model",
                     "--into",
                     folder.resolve("srv").toString(),
+                    "--attachable",
                     "--wait");
+            Thread consumer = Thread.ofVirtual()
+                    .start(() -> check(ben, "attach", folder + "/srv", "--link", folder + "/pod/current"));
+            Await.until(() -> Files.exists(folder.resolve("pod/current")));
+            consumer.interrupt();
+            consumer.join();
             check(anna, "subscriptions");
             check(anna, "unsubscribe", "anna/model");
             tracker.rollouts.play(Step.of("released", "web downloading"), Step.of("released", "web live"));

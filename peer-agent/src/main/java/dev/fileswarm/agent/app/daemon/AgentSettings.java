@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param limits of what is sent and received, to begin with
  * @param subscriptions those that the settings define
  * @param recreatesFolders whether a subscribed folder without its state has been wiped, and is not a missing disk
+ * @param retentionGrace how long a version stays after it was last locked
  * @param software name and version, told to other peers
  */
 public record AgentSettings(
@@ -37,6 +39,7 @@ public record AgentSettings(
         Compression compression,
         List<Subscription> subscriptions,
         boolean recreatesFolders,
+        Duration retentionGrace,
         BucketSettings buckets,
         String software) {
     /** Held by the one process that is the agent of this home. */

@@ -97,6 +97,7 @@ record DownloadServices(
                 settings.home(),
                 settings.subscriptions(),
                 settings.recreatesFolders(),
+                settings.retentionGrace(),
                 network.tracker(),
                 artifacts,
                 access,

@@ -99,6 +99,7 @@ public final class OwnAgent {
                 config.choice("compression", Compression.class).orElse(Compression.AUTO),
                 ConfiguredSubscriptions.read(config, invocation.surroundings().userHome()),
                 config.flag("recreate-folders"),
+                ConfiguredSubscriptions.retentionGrace(config),
                 new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
                 "fileswarm " + Program.version());
     }

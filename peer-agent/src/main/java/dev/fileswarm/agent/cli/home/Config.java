@@ -59,6 +59,7 @@ public final class Config {
             "recreate-folders",
             "compression",
             "bucket-cache-size",
+            ConfiguredSubscriptions.GRACE_KEY,
             ConfiguredSubscriptions.KEY));
 
     /** What a fresh identity takes over from the shared home. */

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.Subscription;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ConfiguredSubscriptions {
     static final String KEY = "subscription";
+    static final String GRACE_KEY = "retention-grace";
 
     private static final List<String> KEYS = List.of(
             "artifact",
@@ -60,6 +62,16 @@ public final class ConfiguredSubscriptions {
             }
         }
         return subscriptions;
+    }
+
+    /** How long a version stays after it was last locked. */
+    public static Duration retentionGrace(Config config) {
+        String text = config.text(GRACE_KEY).orElse("10m");
+        try {
+            return Times.parse(GRACE_KEY, text);
+        } catch (CommandFailure e) {
+            throw config.invalid(GRACE_KEY, "it must be a duration such as \"90s\" or \"10m\"");
+        }
     }
 
     private Subscription parse() {

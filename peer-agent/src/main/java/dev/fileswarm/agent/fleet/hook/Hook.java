@@ -1,13 +1,11 @@
 package dev.fileswarm.agent.fleet.hook;
 
 import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.service.Subscription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -31,7 +29,13 @@ public final class Hook {
      * @param link points to the version; the command runs in its folder
      * @param isRevert whether it undoes a failed run, whose log it continues
      */
-    public record Run(Reference tag, Path link, Path log, long version, @Nullable Long former, boolean isRevert) {}
+    public record Run(
+            Reference tag,
+            Path link,
+            Path log,
+            long version,
+            @Nullable Long former,
+            boolean isRevert) {}
 
     private final String command;
     private final long timeoutSeconds;
@@ -101,8 +105,7 @@ public final class Hook {
             while (!process.waitFor(POLL_INTERVAL)) {
                 if (isStopping.getAsBoolean()) throw new CancellationException("the subscription stops");
                 if (isUndone.getAsBoolean()) return Optional.of("was ended by a rollback");
-                if (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos)
-                        >= timeoutSeconds) {
+                if (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) >= timeoutSeconds) {
                     return Optional.of("timed out after " + timeoutSeconds + " s");
                 }
                 log.emptyIfTooLarge();
@@ -123,7 +126,8 @@ public final class Hook {
 
     private boolean stopsWithin(Duration grace) throws InterruptedException {
         long startNanos = System.nanoTime();
-        while (!isStopping.getAsBoolean() && System.nanoTime() - startNanos < grace.toNanos()) Thread.sleep(POLL_INTERVAL);
+        while (!isStopping.getAsBoolean() && System.nanoTime() - startNanos < grace.toNanos())
+            Thread.sleep(POLL_INTERVAL);
         return isStopping.getAsBoolean();
     }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Hides secrets that a hook prints by accident, as {@code env} and {@code set -x} do, before other machines read its output. */
-final class SecretMask {
+public final class SecretMask {
     private static final String MASK = "***";
     private static final Pattern SECRET_VARIABLE = Pattern.compile("(?i).*(TOKEN|SECRET|PASSWORD|_KEY|JOIN_LINK)");
 
@@ -28,7 +28,7 @@ final class SecretMask {
 
     private final List<Pattern> secrets;
 
-    SecretMask(Map<String, String> environment) {
+    public SecretMask(Map<String, String> environment) {
         Stream<Pattern> values = environment.entrySet().stream()
                 .filter(variable -> SECRET_VARIABLE.matcher(variable.getKey()).matches())
                 .map(variable -> variable.getValue().strip())
@@ -38,7 +38,7 @@ final class SecretMask {
     }
 
     /** Finds all secrets before it replaces any, because they may overlap. */
-    String apply(String text) {
+    public String apply(String text) {
         BitSet hidden = new BitSet();
         for (Pattern secret : secrets)
             secret.matcher(text).results().forEach(match -> hidden.set(match.start(1), match.end(1)));

@@ -22,12 +22,19 @@ final class Activation {
     private final SubscribedFolder folder;
     private final Subscription subscription;
     private final SwitchHooks hooks;
+    private final Consumers consumers;
     private final Consumer<Advice> notices;
 
-    Activation(SubscribedFolder folder, Subscription subscription, SwitchHooks hooks, Consumer<Advice> notices) {
+    Activation(
+            SubscribedFolder folder,
+            Subscription subscription,
+            SwitchHooks hooks,
+            Consumers consumers,
+            Consumer<Advice> notices) {
         this.folder = folder;
         this.subscription = subscription;
         this.hooks = hooks;
+        this.consumers = consumers;
         this.notices = notices;
     }
 
@@ -41,6 +48,7 @@ final class Activation {
         folder.save(folder.state().failed(null).switching(change));
         folder.link(version);
         runHook(change);
+        consumers.settle(folder);
     }
 
     /** Completes the pending switch, if there is one. One that never reached {@code current} may be outdated, and is dropped. */
@@ -52,6 +60,7 @@ final class Activation {
         else if (SubscribedFolder.linkedVersion(folder.path()).equals(Optional.ofNullable(change.to())))
             runHookAgain(change);
         else folder.save(folder.state().switching(null));
+        consumers.settle(folder);
     }
 
     /** A container that the version kills is restarted, and would otherwise be killed for ever without reporting it. */
@@ -68,7 +77,7 @@ final class Activation {
     }
 
     private void runHook(FolderRecord.Switch change) throws IOException, InterruptedException {
-        if (subscription.onUpdate() != null)
+        if (!hooks.isEmpty())
             notices.accept(Advice.of("running the hook for " + versionOf(change) + " in " + folder.path()));
         Optional<String> problem = hooks.run(folder, change);
         if (problem.isPresent()) {

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.Subscription;
@@ -44,6 +45,8 @@ abstract sealed class FolderWorker permits Follower, Archiver {
             RolloutClient rollouts,
             KnownFolders known,
             Semaphore downloadSlots,
+            Clock clock,
+            VersionHolds holds,
             Consumer<Advice> notices,
             Runnable onChange) {}
 
@@ -171,6 +174,7 @@ abstract sealed class FolderWorker permits Follower, Archiver {
                 folder,
                 subscription,
                 new VersionStore(folder, subscription, context, contents),
+                context.holds(),
                 status,
                 context.notices());
     }

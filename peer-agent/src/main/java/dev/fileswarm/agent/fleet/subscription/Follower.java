@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.fleet.attach.server.Roster;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -29,6 +30,7 @@ final class Follower extends FolderWorker {
     private static final Duration CHECK_INTERVAL_PER_FILE = Duration.ofMillis(1);
 
     private final boolean isRetry;
+    private final Consumers consumers;
     private final SwitchHooks hooks;
 
     // Used by the follower's thread only.
@@ -44,7 +46,8 @@ final class Follower extends FolderWorker {
     Follower(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
         super(subscription, name, context);
         this.isRetry = isRetry;
-        this.hooks = new SwitchHooks(subscription, reference, status);
+        this.consumers = new Consumers(subscription, reference, status, context.holds(), context.clock());
+        this.hooks = new SwitchHooks(subscription, reference, status, consumers);
         this.firstVersion = new FirstVersion(subscription, status, context);
     }
 
@@ -60,9 +63,11 @@ final class Follower extends FolderWorker {
 
     @Override
     void run() throws InterruptedException {
-        recover();
-        Optional<Goal> goal = status.awaitGoal(Duration.ZERO);
-        while (goal.isPresent()) goal = status.awaitGoal(pursue(goal.get()));
+        try (consumers) {
+            recover();
+            Optional<Goal> goal = status.awaitGoal(Duration.ZERO);
+            while (goal.isPresent()) goal = status.awaitGoal(pursue(goal.get()));
+        }
     }
 
     /** Completes a switch that a crash has cut short, which needs no tracker. */
@@ -70,8 +75,8 @@ final class Follower extends FolderWorker {
         if (!SubscribedFolder.isSubscribed(path)) return;
         try (SubscribedFolder folder = open()) {
             context.known().adopt(folder);
-
-            new Activation(folder, subscription, hooks, context.notices()).resume();
+            consumers.serve(folder);
+            new Activation(folder, subscription, hooks, consumers, context.notices()).resume();
             if (isRetry) folder.save(folder.state().retried());
         } catch (AgentException | IOException | CancellationException e) {
             log.info("{} is not recovered yet: {}", path, e.getMessage()); // the first goal tries again, and reports
@@ -83,6 +88,8 @@ final class Follower extends FolderWorker {
         if (showsLostState(goal)) return FOLDER_BACKOFF;
         try (SubscribedFolder folder = open()) {
             context.known().adopt(folder);
+            consumers.serve(folder);
+            consumers.pursue(goal);
             converge(goal, folder);
         } catch (CancellationException e) {
             log.debug("{} is not pursued: {}", goal.version().reference(), e.getMessage());
@@ -121,7 +128,7 @@ final class Follower extends FolderWorker {
     private Optional<String> update(Goal goal, SubscribedFolder folder, KeptVersions versions)
             throws AgentException, IOException, InterruptedException {
         try {
-            Activation activation = new Activation(folder, subscription, hooks, context.notices());
+            Activation activation = new Activation(folder, subscription, hooks, consumers, context.notices());
             activation.resume();
             failure = folder.state().failure();
             if (showsFailure(goal)) return Optional.empty();
@@ -174,10 +181,11 @@ final class Follower extends FolderWorker {
 
     private void activate(ArtifactVersion version, Goal goal, Activation activation, SubscribedFolder folder)
             throws AgentException, IOException, InterruptedException {
+        if (!consumers.awaitReconnection(goal)) return;
         // If the version kills a canary, the tracker must already know that it may have switched.
         if (goal.isCanary() && !status.showAndAwaitReport(goal, complete(goal, State.STAGED, null))) return;
         SubscribedFolder.requireUsable(path, artifact); // the download may have taken hours
-        if (subscription.onUpdate() != null) status.show(goal, complete(goal, State.STAGED, "the hook is running"));
+        if (!hooks.isEmpty()) status.show(goal, complete(goal, State.STAGED, "the hook is running"));
         activation.activate(version.number(), goal);
         failure = folder.state().failure();
     }
@@ -192,10 +200,17 @@ final class Follower extends FolderWorker {
             return;
         }
         Changes left = versions.checkLive(version, status.isLive(), downloaderOf(version));
-        if (left.isEmpty()) status.show(goal, complete(goal, State.LIVE, null));
+        if (left.isEmpty()) showLiveOrObstacle(goal);
         else if (left.edited().isEmpty())
             showProblem(goal, SubscriberProgress.waiting(Reasons.missing(left, version.number())));
         else showProblem(goal, SubscriberProgress.failed(Advice.of(Reasons.edited(left, folder.current()))));
+    }
+
+    private void showLiveOrObstacle(Goal goal) {
+        Roster.Obstacle obstacle = consumers.obstacle().orElse(null);
+        if (obstacle == null) status.show(goal, complete(goal, State.LIVE, null));
+        else if (obstacle.isFailure()) showProblem(goal, SubscriberProgress.failed(Advice.of(obstacle.reason())));
+        else status.show(goal, complete(goal, State.STAGED, obstacle.reason()));
     }
 
     /** Tells the user once, although the problem is found at every check. */

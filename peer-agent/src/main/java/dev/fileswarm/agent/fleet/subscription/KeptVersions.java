@@ -53,12 +53,13 @@ final class KeptVersions {
             SubscribedFolder folder,
             Subscription subscription,
             VersionStore store,
+            VersionHolds holds,
             FollowerStatus status,
             Consumer<Advice> notices) {
         this.folder = folder;
         this.subscription = subscription;
         this.store = store;
-        this.retention = new Retention(folder, subscription.archive() ? 0 : subscription.keep(), store);
+        this.retention = new Retention(folder, subscription.archive() ? 0 : subscription.keep(), store, holds);
         this.status = status;
         this.notices = notices;
     }
@@ -108,7 +109,10 @@ final class KeptVersions {
     Changes checkLive(ArtifactVersion live, boolean wasChecked, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         // Sealing has checked every file a moment ago, and no hook has run since.
-        if (live.number() == lastSealed && wasSealedWhole && subscription.onUpdate() == null) return Changes.NONE;
+        if (live.number() == lastSealed
+                && wasSealedWhole
+                && subscription.onUpdate() == null
+                && !subscription.attachable()) return Changes.NONE;
         Version version = folder.state().find(live.number()).orElseThrow();
         try (VersionFiles files = store.filesOf(version)) {
             if (files == null && wasChecked && Files.exists(folder.rootOf(version))) return Changes.NONE;

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.base.libc.FolderLock;
+import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.hook.Processes;
 import dev.fileswarm.agent.fleet.subscription.FolderRecord.Condition;
 import dev.fileswarm.agent.fleet.subscription.FolderRecord.Version;
@@ -21,11 +23,15 @@ final class Retention {
     private final SubscribedFolder folder;
     private final int keep;
     private final VersionStore store;
+    private final VersionHolds holds;
+    private final AttachPoint point;
 
-    Retention(SubscribedFolder folder, int keep, VersionStore store) {
+    Retention(SubscribedFolder folder, int keep, VersionStore store, VersionHolds holds) {
         this.folder = folder;
         this.keep = keep;
         this.store = store;
+        this.holds = holds;
+        this.point = new AttachPoint(folder.path());
     }
 
     /** Deletes the unfinished downloads of all but the wanted versions. */
@@ -42,26 +48,43 @@ final class Retention {
     /** Applies the retention rule, and returns what it had to leave. That is tried again next time. */
     List<Leftover> prune(Set<Long> wanted) throws IOException, InterruptedException {
         List<Leftover> leftovers = new ArrayList<>();
-        for (Version version : folder.state().surplus(keep, wanted)) {
-            Path path = folder.folderOf(version.number());
-            Optional<String> user =
-                    version.condition() == Condition.COMPLETE ? Processes.findUser(path) : Optional.empty();
-            Optional<String> reason = user.map(process -> process + " uses it");
-            try {
-                if (user.isEmpty()) reason = remove(version);
-            } catch (IOException e) {
-                reason = Optional.of("it cannot be removed: " + Reasons.of(e).text());
-            }
-            if (reason.isPresent())
-                leftovers.add(new Leftover(path.toString(), sizeOf(path), user.isPresent(), reason.get()));
+        List<Version> surplus = folder.state().surplus(keep, wanted);
+        for (Version version : folder.state().versions()) {
+            if (surplus.contains(version)) removeUnlessUsed(version).ifPresent(leftovers::add);
+            else if (point.isOffered(version.number())) observe(folder.folderOf(version.number()));
         }
         return leftovers;
+    }
+
+    /** The grace period of a version also runs while it is not surplus. */
+    private void observe(Path version) {
+        try (FolderLock lock = FolderLock.tryExclusive(version)) {
+            holds.observe(version, lock);
+        }
+    }
+
+    private Optional<Leftover> removeUnlessUsed(Version version) throws IOException, InterruptedException {
+        Path path = folder.folderOf(version.number());
+        Optional<String> use = version.condition() == Condition.COMPLETE
+                ? Processes.findUser(path).map(process -> process + " uses it")
+                : Optional.empty();
+        Optional<String> reason;
+        try (FolderLock lock = FolderLock.tryExclusive(path)) {
+            Optional<String> hold = holds.observe(path, lock);
+            if (use.isEmpty()) use = hold;
+            reason = use.isPresent() ? use : remove(version);
+        } catch (IOException e) {
+            reason = Optional.of("it cannot be removed: " + Reasons.of(e).text());
+        }
+        if (reason.isEmpty()) return Optional.empty();
+        return Optional.of(new Leftover(path.toString(), sizeOf(path), use.isPresent(), reason.get()));
     }
 
     /** Returns why the version's folder stays. */
     private Optional<String> remove(Version version) throws IOException, InterruptedException {
         if (SubscribedFolder.linkedVersion(folder.path()).equals(Optional.of(version.number())))
             return Optional.of("current points to it");
+        point.withdraw(version.number());
         store.discardPartialData(version);
         try (VersionFiles files = store.filesOf(version)) {
             if (files != null) files.delete();

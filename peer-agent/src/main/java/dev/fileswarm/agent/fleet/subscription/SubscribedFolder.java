@@ -34,9 +34,11 @@ import tools.jackson.databind.json.JsonMapper;
  * versions/vN/
  * .fileswarm/state.json    the {@link FolderRecord}
  * .fileswarm/hook.log      the output of the last hook
+ * .fileswarm/consumers     the attached consumers with hooks
  * .fileswarm/edited/       edited files that were in the way of a switch
  * .fileswarm/restoring/    the download of missing files
  * .fileswarm/spare-N       reserved blocks of the {@link StateFile}
+ * .attach/                 what consumers read
  * </pre>
  */
 final class SubscribedFolder implements AutoCloseable {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.ChangeSignal;
+import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BucketAccess;
@@ -74,12 +75,14 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
      * Loads the subscriptions of a home, but follows none.
      *
      * @param configured those of the settings
+     * @param retentionGrace how long a version stays after it was last locked
      * @param notices receives a line for the user when a version goes live or fails
      */
     public Subscriptions(
             Path home,
             List<Subscription> configured,
             boolean recreatesFolders,
+            Duration retentionGrace,
             TrackerClient tracker,
             Artifacts artifacts,
             TreeAccess trees,
@@ -98,6 +101,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                 tracker.rollouts(),
                 known,
                 new Semaphore(MAX_DOWNLOADS, /* fair= */ true),
+                Clock.system(),
+                new VersionHolds(Clock.system(), retentionGrace),
                 notices,
                 () -> {
                     changes.release();

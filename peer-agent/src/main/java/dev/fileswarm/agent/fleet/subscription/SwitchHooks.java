@@ -1,13 +1,14 @@
 package dev.fileswarm.agent.fleet.subscription;
 
-import java.util.concurrent.CancellationException;
-import java.time.Duration;
+import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.fleet.hook.Hook;
+import dev.fileswarm.agent.service.Subscription;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.service.Subscription;
-/** Runs the hooks that decide whether a switch of a subscribed folder succeeds. */
+import java.util.concurrent.CancellationException;
+
+/** Runs the hooks that decide whether a switch of a subscribed folder succeeds: the subscription's own, then the attached ones. */
 final class SwitchHooks {
     /** How long an interrupted hook waits for the tracker before it runs again. */
     private static final Duration GOAL_TIMEOUT = Duration.ofSeconds(10);
@@ -15,11 +16,17 @@ final class SwitchHooks {
     private final Subscription subscription;
     private final Reference reference;
     private final FollowerStatus status;
+    private final Consumers consumers;
 
-    SwitchHooks(Subscription subscription, Reference reference, FollowerStatus status) {
+    SwitchHooks(Subscription subscription, Reference reference, FollowerStatus status, Consumers consumers) {
         this.subscription = subscription;
         this.reference = reference;
         this.status = status;
+        this.consumers = consumers;
+    }
+
+    boolean isEmpty() {
+        return subscription.onUpdate() == null && !consumers.hasHook();
     }
 
     /**
@@ -29,16 +36,20 @@ final class SwitchHooks {
      */
     Optional<String> run(SubscribedFolder folder, FolderRecord.Switch change) throws InterruptedException {
         Long version = change.to();
-        if (version == null || subscription.onUpdate() == null) return Optional.empty();
+        if (version == null || isEmpty()) return Optional.empty();
         status.showHook(version);
         try {
-            return runOwn(folder, change, version);
+            Optional<String> own = runOwn(folder, change, version);
+            if (own.isPresent() && !change.isRevert()) return own;
+            Optional<String> attached = consumers.runHooks(change, version);
+            return own.or(() -> attached);
         } finally {
             status.showHook(null);
         }
     }
 
-    private Optional<String> runOwn(SubscribedFolder folder, FolderRecord.Switch change, long version) throws InterruptedException {
+    private Optional<String> runOwn(SubscribedFolder folder, FolderRecord.Switch change, long version)
+            throws InterruptedException {
         String command = subscription.onUpdate();
         if (command == null) return Optional.empty();
         Long former = change.keepsLink() ? null : change.from();
@@ -62,5 +73,4 @@ final class SwitchHooks {
                 .map(goal -> "the hook was interrupted, and is not repeated after a "
                         + (goal.isHalted() ? "halt" : "rollback"));
     }
-
 }

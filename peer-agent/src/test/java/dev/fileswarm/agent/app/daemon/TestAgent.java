@@ -55,6 +55,7 @@ final class TestAgent implements AutoCloseable {
                 Compression.AUTO,
                 List.of(),
                 /* recreatesFolders= */ false,
+                Duration.ofMinutes(10),
                 new BucketSettings(
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.service.Subscription;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -36,7 +35,8 @@ class HookTest {
     }
 
     private Optional<String> runFailingHook(BooleanSupplier isShuttingDown) throws Exception {
-        Hook.Run run = new Hook.Run(Reference.parse("anna/app"), path.resolve("current"), path.resolve("log"), 1, null, false);
+        Hook.Run run =
+                new Hook.Run(Reference.parse("anna/app"), path.resolve("current"), path.resolve("log"), 1, null, false);
         return new Hook("exit 1", 60, () -> isStopping, isShuttingDown).run(run, () -> false);
     }
 }

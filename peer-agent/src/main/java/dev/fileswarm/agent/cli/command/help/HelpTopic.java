@@ -17,7 +17,7 @@ enum HelpTopic {
             "push import versions ls diff tag untag rm writers readers"),
     ROLLOUTS(
             "Keep machines at a version, with canaries and rollbacks",
-            "subscribe subscriptions unsubscribe rollout rollback"),
+            "subscribe subscriptions unsubscribe attach rollout rollback"),
     TRANSFERS("Download, pause, limit and verify", "get downloads why pause resume cancel limit verify id"),
     FILES("Offer and find single files", "offer seed shares withdraw setdir list search search-file search-chunk"),
     WEB("Use Fileswarm from a browser or over HTTP", "page gateway link"),

@@ -1,0 +1,73 @@
+package dev.fileswarm.agent.base.libc;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** A folder that is open for {@code flock(2)}, which needs only read access. Java's own locks neither see that lock nor work on folders. */
+public final class FolderLock implements AutoCloseable {
+    private static final int LOCK_SH = 1;
+    private static final int LOCK_EX = 2;
+    private static final int LOCK_NB = 4;
+    private static final int LOCK_UN = 8;
+    private static final int EWOULDBLOCK = Libc.IS_LINUX ? 11 : 35;
+
+    private static final MemoryLayout CALL_STATE = Linker.Option.captureStateLayout();
+    private static final long ERRNO_OFFSET = CALL_STATE.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
+    private static final MethodHandle FLOCK = Libc.link(
+            "flock",
+            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),
+            Linker.Option.captureCallState("errno"));
+
+    /** The result of an attempt to lock. */
+    public enum State {
+        HELD,
+        BUSY,
+        /** The folder cannot be opened, or its file system has no locks. */
+        UNAVAILABLE
+    }
+
+    private final @Nullable NativeFile folder;
+    private final State state;
+
+    private FolderLock(Path path, int mode) {
+        this.folder = NativeFile.open(path.resolve("."), "re"); // only a folder, and closed on exec
+        this.state = folder == null ? State.UNAVAILABLE : flock(folder, mode | LOCK_NB);
+    }
+
+    public static FolderLock tryShared(Path folder) {
+        return new FolderLock(folder, LOCK_SH);
+    }
+
+    public static FolderLock tryExclusive(Path folder) {
+        return new FolderLock(folder, LOCK_EX);
+    }
+
+    public State state() {
+        return state;
+    }
+
+    private static State flock(NativeFile file, int operation) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment callState = arena.allocate(CALL_STATE);
+            if ((int) FLOCK.invokeExact(callState, file.descriptor(), operation) == 0) return State.HELD;
+            return callState.get(ValueLayout.JAVA_INT, ERRNO_OFFSET) == EWOULDBLOCK ? State.BUSY : State.UNAVAILABLE;
+        } catch (Throwable e) {
+            throw new IllegalStateException("flock(2) could not be called", e);
+        }
+    }
+
+    /** Must be called only once. */
+    @Override
+    public void close() {
+        if (folder == null) return;
+        flock(folder, LOCK_UN); // a child process that is just starting shares the descriptor
+        folder.close();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.fileswarm.agent.fleet.attach.client;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.time.ChangeSignal;
+import dev.fileswarm.agent.base.time.Threads;
+import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
+import dev.fileswarm.agent.fleet.attach.channel.Message;
+import dev.fileswarm.agent.fleet.attach.channel.MessageChannel;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Stays connected to the folder's agent through its restarts, and keeps its newest request. Thread-safe. */
+final class AgentConnection implements AutoCloseable {
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+
+    private final AttachPoint point;
+    private final Supplier<Message.Hello> hello;
+    private final Consumer<String> warnings;
+    private final ChangeSignal requests = new ChangeSignal();
+    private final Thread thread = Thread.ofVirtual().name("agent connection").unstarted(this::run);
+
+    @GuardedBy("this")
+    private @Nullable MessageChannel channel;
+
+    /** The unanswered request of that channel. */
+    @GuardedBy("this")
+    private Message.@Nullable Request request;
+
+    private volatile boolean isClosed;
+
+    AgentConnection(AttachPoint point, Supplier<Message.Hello> hello, Consumer<String> warnings) {
+        this.point = point;
+        this.hello = hello;
+        this.warnings = warnings;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        String lastWarning = "";
+        try {
+            while (!isClosed) {
+                String warning = converse();
+                if (!isClosed && !warning.isEmpty() && !warning.equals(lastWarning))
+                    warnings.accept(warning + "; keeping this version, and retrying");
+                lastWarning = warning;
+                Thread.sleep(RETRY_INTERVAL);
+            }
+        } catch (InterruptedException e) {
+            // closed
+        }
+    }
+
+    /** Serves one connection, and returns what to tell the user about its end. */
+    private String converse() {
+        try (MessageChannel opened = point.connect()) {
+            opened.send(hello.get());
+            set(opened, null);
+            while (true) {
+                switch (opened.read()) {
+                    case Message.Request next -> set(opened, next);
+                    case Message.Refusal refusal -> throw new ProtocolException(Printable.excerpt(refusal.reason()));
+                    case null, default -> throw new ProtocolException("unexpected message");
+                }
+            }
+        } catch (EOFException e) {
+            return "";
+        } catch (IOException e) {
+            return "not connected to the agent of " + point.folder() + " (" + e.getMessage() + ")";
+        } finally {
+            set(null, null);
+        }
+    }
+
+    private synchronized void set(@Nullable MessageChannel newChannel, Message.@Nullable Request newRequest) {
+        channel = newChannel;
+        request = newRequest;
+        if (newRequest != null) requests.signal();
+    }
+
+    synchronized Optional<Message.Request> request() {
+        return Optional.ofNullable(request);
+    }
+
+    Optional<Message.Request> awaitRequest(Duration timeout) throws InterruptedException {
+        long seen = requests.count();
+        if (request().isEmpty()) requests.await(seen, timeout);
+        return request();
+    }
+
+    /** Answers the newest request if it is for this version. It may come from a later agent than the one that started the hook. */
+    synchronized void answer(long version, Optional<String> problem) {
+        if (channel == null || request == null || request.version() != version) return;
+        channel.send(new Message.Result(request.id(), problem.orElse(null)));
+        request = null;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        synchronized (this) {
+            if (channel != null) channel.send(new Message.Bye());
+        }
+        thread.interrupt();
+        Threads.awaitEnd(thread);
+    }
+}

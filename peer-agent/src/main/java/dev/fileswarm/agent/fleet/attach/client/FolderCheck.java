@@ -1,0 +1,43 @@
+package dev.fileswarm.agent.fleet.attach.client;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells a folder that is not ready yet from one that will never be. */
+final class FolderCheck {
+    private FolderCheck() {}
+
+    /** Returns what a consumer without a version is waiting for. Fails if waiting would not help. */
+    static String whatIsMissing(AttachPoint point) throws AgentException, IOException {
+        Path folder = point.folder();
+        boolean isInUse = hasCurrent(folder); // read first: the agent writes the tag before this link
+        Optional<Reference> tag = point.tag();
+        if (tag.isPresent()) return "a live version of " + tag.get() + " in " + folder;
+        if (isInUse)
+            throw new AgentException(
+                    ErrorCode.NOT_ATTACHABLE,
+                    folder + " is not attachable",
+                    "add --attachable to its subscription, or attachable = true in the agent's settings");
+        if (!Files.exists(folder)) return folder + ", which does not exist yet";
+        try (Stream<Path> children = Files.list(folder)) {
+            Optional<Path> artifact = children.filter(FolderCheck::hasCurrent).findFirst();
+            if (artifact.isPresent())
+                throw new AgentException(
+                        ErrorCode.NOT_ATTACHABLE,
+                        folder + " is not the folder of one artifact",
+                        "attach to a subfolder, such as " + artifact.get());
+        }
+        return "an attachable subscription in " + folder;
+    }
+
+    private static boolean hasCurrent(Path folder) {
+        return Files.isSymbolicLink(folder.resolve("current")) && Files.isDirectory(folder.resolve("versions"));
+    }
+}

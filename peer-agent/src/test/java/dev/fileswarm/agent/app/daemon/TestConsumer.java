@@ -1,0 +1,81 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.time.Threads;
+import dev.fileswarm.agent.fleet.attach.client.Attacher;
+import dev.fileswarm.agent.service.AgentException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Runs {@code attach} on a thread, with its link in a folder of its own. */
+final class TestConsumer implements Attacher.Listener, AutoCloseable {
+    /** Records each run, waits while the file {@code hold-vN} exists, and fails if {@code fail-vN} does. */
+    static final String HOOK = """
+            echo $FILESWARM_VERSION $FILESWARM_PREVIOUS_VERSION >>runs
+            while [ -e hold-$FILESWARM_VERSION ]; do sleep 0.05; done
+            if [ -e fail-$FILESWARM_VERSION ]; then echo cannot load; exit 3; fi""";
+
+    private final Path own;
+    private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final Thread thread;
+
+    TestConsumer(Path subscribed, Path own, String hook) throws Exception {
+        this.own = own;
+        Attacher attacher = new Attacher(
+                new Attacher.Options(
+                        subscribed, own.resolve("current"), own.getFileName().toString(), hook, 60),
+                this);
+        this.thread = Thread.startVirtualThread(() -> {
+            try (attacher) {
+                attacher.run();
+            } catch (AgentException | IOException | InterruptedException e) {
+                lines.add("ended: " + e.getMessage());
+            }
+        });
+    }
+
+    TestConsumer awaitLine(String part) throws Exception {
+        TestAgent.until(part, () -> lines.stream().anyMatch(line -> line.contains(part)));
+        return this;
+    }
+
+    void awaitRuns(String... expected) throws Exception {
+        TestAgent.until("the runs " + List.of(expected), () -> runs().equals(List.of(expected)));
+    }
+
+    List<String> runs() throws IOException {
+        return Files.exists(own.resolve("runs")) ? Files.readAllLines(own.resolve("runs")) : List.of();
+    }
+
+    Path create(String file) throws IOException {
+        return Files.createFile(own.resolve(file));
+    }
+
+    String current() throws IOException {
+        return Files.readString(own.resolve("current/name"));
+    }
+
+    @Override
+    public void waitingFor(String what) {
+        lines.add(what);
+    }
+
+    @Override
+    public void attached(Reference tag, long version) {
+        lines.add("attached v" + version);
+    }
+
+    @Override
+    public void warn(String problem) {
+        lines.add(problem);
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        Threads.awaitEnd(thread);
+    }
+}

@@ -1,0 +1,176 @@
+package dev.fileswarm.agent.fleet.attach.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fileswarm.agent.base.time.HandSetClock;
+import dev.fileswarm.agent.fleet.attach.channel.Message;
+import dev.fileswarm.agent.service.Attachment;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RosterTest {
+    private final HandSetClock clock = new HandSetClock();
+    private final Roster roster = new Roster(clock, 60, _ -> {});
+
+    private final class Pod {
+        final List<Message.Request> requests = new ArrayList<>();
+        final AttachedConsumer consumer;
+
+        Pod(String name, long version, long timeoutSeconds) throws IOException {
+            consumer = roster.connect(
+                    new Message.Hello(name, version, timeoutSeconds), sent -> requests.add((Message.Request) sent));
+        }
+
+        void answer(long version, String problem) throws IOException {
+            assertThat(requests.getLast().version()).isEqualTo(version);
+            roster.answer(consumer, new Message.Result(requests.getLast().id(), problem));
+        }
+
+        void die() {
+            roster.disconnect(consumer, "it died", true);
+        }
+    }
+
+    private Pod podAtV1(String name) throws IOException {
+        roster.settle(1L);
+        Pod pod = new Pod(name, 1, 999_999_999_999_999L);
+        pod.answer(1, null);
+        return pod;
+    }
+
+    private void pass(Duration time) {
+        clock.advance(time);
+        roster.tick();
+    }
+
+    @Test
+    void a_switch_needs_every_hook_and_asks_latecomers_last() throws IOException {
+        Pod first = podAtV1("web");
+        Pod namesake = podAtV1("web");
+        Pod pinned = new Pod("job", 1, 0);
+        roster.begin(2, Roster.Kind.UPDATE);
+        Pod late = new Pod("late", 1, 5);
+
+        first.answer(2, null);
+        assertThat(late.requests).isEmpty();
+        namesake.answer(2, null);
+        assertThat(roster.isDecided()).isFalse();
+        Pod later = new Pod("later", 1, 5);
+        late.answer(2, null);
+
+        assertThat(roster.isDecided()).isTrue();
+        assertThat(roster.failure()).isEmpty();
+        roster.settle(2L);
+        assertThat(roster.obstacle()).contains(new Roster.Obstacle("waiting for the hook of later", false));
+        later.answer(2, null);
+        assertThat(roster.obstacle()).isEmpty();
+        assertThat(pinned.requests).isEmpty();
+    }
+
+    @Test
+    void a_hanging_consumer_fails_at_the_agents_limit_and_does_not_delay_the_revert() throws IOException {
+        Pod hanging = podAtV1("web");
+        roster.begin(2, Roster.Kind.UPDATE);
+        pass(AttachedConsumer.ANSWER_MARGIN.plusSeconds(59));
+        assertThat(roster.isDecided()).isFalse();
+        pass(Duration.ofSeconds(1));
+        assertThat(roster.failure())
+                .contains("the hook of web gave no result within 60 s, the subscription's --hook-timeout");
+
+        roster.begin(1, Roster.Kind.REVERT);
+        assertThat(roster.isDecided()).isTrue();
+        roster.begin(2, Roster.Kind.UPDATE);
+        roster.answer(
+                hanging.consumer, new Message.Result(hanging.requests.get(1).id(), null));
+        assertThat(roster.isDecided()).as("after the answer to an earlier try").isFalse();
+    }
+
+    @Test
+    void a_death_in_the_hook_decides_at_once_and_is_shown_until_the_next_try() throws IOException {
+        Pod dying = podAtV1("dying");
+        Pod other = podAtV1("other");
+        roster.begin(2, Roster.Kind.UPDATE);
+        dying.die();
+        assertThat(roster.isDecided()).isTrue();
+        assertThat(roster.failure()).contains("the hook of dying did not finish: it died");
+
+        roster.begin(1, Roster.Kind.REVERT);
+        assertThat(roster.isDecided()).isFalse();
+        other.answer(1, null);
+        assertThat(roster.isDecided()).isTrue();
+        roster.settle(1L);
+        pass(AttachedConsumer.RECONNECT_TIMEOUT);
+        assertThat(roster.attachments()).contains(new Attachment("dying", 1L, false, true));
+        roster.retry();
+        assertThat(roster.attachments()).containsExactly(new Attachment("other", 1L, true, false));
+    }
+
+    @Test
+    void a_switch_waits_for_killed_consumers_but_not_for_ever() throws IOException {
+        podAtV1("returning").die();
+        podAtV1("gone").die();
+        assertThat(roster.isComplete()).isFalse();
+        roster.begin(2, Roster.Kind.UPDATE);
+        new Pod("returning", 1, 5).answer(2, null);
+        assertThat(roster.isDecided()).isFalse();
+
+        pass(AttachedConsumer.RECONNECT_TIMEOUT);
+        assertThat(roster.isDecided()).isTrue();
+        assertThat(roster.failure()).isEmpty();
+        assertThat(roster.attachments()).containsExactly(new Attachment("returning", 2L, true, false));
+    }
+
+    @Test
+    void a_new_agent_waits_for_unknown_consumers() {
+        roster.expect(List.of());
+        assertThat(roster.isComplete()).isFalse();
+        pass(Roster.ARRIVAL_TIME);
+        assertThat(roster.isComplete()).isTrue();
+    }
+
+    @Test
+    void a_resumed_switch_fails_without_its_consumers() {
+        roster.expect(List.of(new Attachment("web", 1L, true, false)));
+        pass(AttachedConsumer.RECONNECT_TIMEOUT); // the subscription's own hook runs first
+        roster.begin(2, Roster.Kind.RESUMED_UPDATE);
+        roster.tick();
+        assertThat(roster.failure().orElseThrow()).contains("web", "did not reconnect");
+    }
+
+    @Test
+    void a_failure_outside_a_switch_holds_until_a_retry_succeeds() throws IOException {
+        roster.settle(2L);
+        Pod pod = new Pod("web", 2, 5);
+        pod.answer(2, "exited");
+        pass(Duration.ofHours(1));
+        assertThat(roster.obstacle()).contains(new Roster.Obstacle("the hook of web exited", true));
+
+        roster.retry();
+        assertThat(roster.obstacle().orElseThrow().isFailure()).isFalse();
+        pod.answer(2, null);
+        assertThat(roster.obstacle()).isEmpty();
+    }
+
+    @Test
+    void a_consumers_text_is_short_plain_masked_and_indented() throws IOException {
+        Pod pod = podAtV1("web");
+        roster.begin(2, Roster.Kind.UPDATE);
+        pod.answer(2, "said \033[2J\007fswk1_secret\nafter switching back" + "x".repeat(9000));
+        assertThat(roster.failure().orElseThrow())
+                .startsWith("the hook of web said ***\n after")
+                .hasSizeLessThan(1000);
+    }
+
+    @Test
+    void consumers_and_their_answers_are_bounded() throws IOException {
+        Pod pod = podAtV1("web");
+        assertThatThrownBy(() -> pod.answer(1, null)).isInstanceOf(ProtocolException.class);
+        for (int count = 1; count < Roster.MAX_CONSUMERS; count++) podAtV1("web");
+        assertThatThrownBy(() -> podAtV1("web")).hasMessageContaining("already has");
+    }
+}
