@@ -119,7 +119,7 @@ agent_role() {
     role=client
     for argument; do
         case $argument in
-            peer | seed | gateway) role=daemon && break ;;
+            peer | seed | gateway | --foreground) role=daemon && break ;;
             get | pull | push)
                 # A job with a writer key runs its own agent.
                 if [ -n "${FILESWARM_WRITER_KEY:-}" ] || ! is_agent_running; then role=transfer; fi

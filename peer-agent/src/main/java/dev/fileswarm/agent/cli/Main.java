@@ -131,6 +131,9 @@ public final class Main extends GlobalOptions implements Runnable {
             return SystemAccount.execute(parsed, options, surroundings);
         if (explained.isEmpty() && WriterJob.runs(parsed, surroundings))
             return WriterJob.execute(parsed, options, surroundings);
+        Optional<Integer> onVolume =
+                explained.isEmpty() ? VolumeHome.execute(parsed, options, surroundings) : Optional.empty();
+        if (onVolume.isPresent()) return onVolume.get();
         int joined = explained.isEmpty() ? AutoJoin.before(parsed, options, surroundings) : ExitStatus.OK.code();
         if (joined != ExitStatus.OK.code()) return joined;
         if (!options.json || explained.isEmpty()) return new CommandLine.RunLast().execute(parsed);

@@ -53,6 +53,19 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void options_that_would_be_ignored_with_or_without_foreground_are_refused() {
+        assertThat(anna.run("subscribe", "anna/app", "--into=srv", "--ready-port=0")
+                        .err())
+                .contains("--ready-port needs --foreground");
+        assertThat(anna.run("subscribe", "anna/app", "--into=srv", "--foreground", "--wait")
+                        .err())
+                .contains("cannot be combined");
+        assertThat(anna.run("subscribe", "anna/app", "--into=srv", "--foreground", "--ready-port=65536")
+                        .err())
+                .contains("invalid value");
+    }
+
+    @Test
     void waiting_fails_with_the_hooks_output_or_on_the_timeout() throws IOException {
         CommandLineRunner ben = homes.online("ben");
 

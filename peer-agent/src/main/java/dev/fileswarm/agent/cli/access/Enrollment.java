@@ -2,12 +2,14 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.home.Config;
+import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.JoinLink;
 import dev.fileswarm.agent.tracker.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,11 +48,25 @@ public final class Enrollment {
         Path keyFile = invocation.home().keyFile();
         if (own.equals(wanted) || !Files.exists(keyFile)) return wanted;
         String stem = wanted.value().substring(0, Math.min(wanted.value().length(), MAX_STEM_LENGTH));
-        String suffix = PeerIdentity.loadOrCreate(keyFile)
-                .key()
-                .toString()
-                .substring(0, SUFFIX_LENGTH)
-                .replaceAll("[-_]", "0");
-        return own.equals(new PeerName(stem + "-" + suffix)) ? own : wanted;
+        return own.equals(new PeerName(stem + suffix(keyFile))) ? own : wanted;
+    }
+
+    /** Deletes the secret that the home joined with. */
+    public static void forgetSecret(Config config) throws IOException {
+        if (config.text(SECRET).isPresent()) config.remove(Set.of(SECRET));
+    }
+
+    /** Deletes the name, key and session of an ephemeral member, which owns nothing. The home can then join anew. */
+    public static void forgetIfEphemeral(Invocation invocation) throws IOException {
+        Home home = invocation.home();
+        if (!invocation.member().requireName().lowerCase().endsWith(suffix(home.keyFile()))) return;
+        invocation.config().remove(Set.of("name")); // first, because a name without its key cannot join
+        Files.deleteIfExists(home.sessionFile());
+        Files.delete(home.keyFile());
+    }
+
+    private static String suffix(Path keyFile) throws IOException {
+        String key = PeerIdentity.loadOrCreate(keyFile).key().toString();
+        return "-" + key.substring(0, SUFFIX_LENGTH).toLowerCase(Locale.ROOT).replaceAll("[-_]", "0");
     }
 }

@@ -20,6 +20,7 @@ import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
@@ -29,6 +30,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -51,9 +54,13 @@ public final class OwnAgent {
             LimitOptions limits,
             Consumer<Advice> lines)
             throws IOException, AgentException {
+        return start(invocation, settings(invocation, name, ports, bind, limits, List.of()), lines);
+    }
+
+    public static Agent start(Invocation invocation, AgentSettings settings, Consumer<Advice> lines)
+            throws IOException, AgentException {
         Home home = invocation.home();
         PrivateFiles.createFolder(home.folder());
-        AgentSettings settings = settings(invocation, name, ports, bind, limits);
         BoundedLog log = new BoundedLog(home.agentLog());
         return Agent.start(
                 settings,
@@ -69,11 +76,17 @@ public final class OwnAgent {
 
     /** The settings that an agent would start with. Fails if any of them is invalid. */
     public static AgentSettings settings(Invocation invocation, PeerName name) {
-        return settings(invocation, name, null, null, LimitOptions.NONE);
+        return settings(invocation, name, null, null, LimitOptions.NONE, List.of());
     }
 
-    private static AgentSettings settings(
-            Invocation invocation, PeerName name, PortRange ports, String bind, LimitOptions limits) {
+    /** Like {@link #settings(Invocation, PeerName)}, with the options and subscriptions of a command line. */
+    public static AgentSettings settings(
+            Invocation invocation,
+            PeerName name,
+            PortRange ports,
+            String bind,
+            LimitOptions limits,
+            List<Subscription> given) {
         Home home = invocation.home();
         Config config = invocation.config();
         home.secretFiles().forEach(FileModes::undoFsGroup);
@@ -97,11 +110,24 @@ public final class OwnAgent {
                 config.text("host"),
                 limits.orConfigured(config),
                 config.choice("compression", Compression.class).orElse(Compression.AUTO),
-                ConfiguredSubscriptions.read(config, invocation.surroundings().userHome()),
+                subscriptions(invocation, given),
                 config.flag("recreate-folders"),
                 ConfiguredSubscriptions.retentionGrace(config),
                 new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
                 "fileswarm " + Program.version());
+    }
+
+    private static List<Subscription> subscriptions(Invocation invocation, List<Subscription> given) {
+        List<Subscription> all = new ArrayList<>(ConfiguredSubscriptions.read(
+                invocation.config(), invocation.surroundings().userHome()));
+        for (Subscription subscription : given) {
+            if (all.stream().anyMatch(subscription::conflictsWith))
+                throw CommandFailure.usage(
+                        invocation.home().configFile() + " already has a subscription with this tag or folder",
+                        Advice.of("remove it there, or follow it with: ").command("peer"));
+            all.add(subscription);
+        }
+        return all;
     }
 
     private static long bucketCacheBytes(Config config) {

@@ -11,12 +11,16 @@ import org.jspecify.annotations.NullMarked;
 /** Operations on whole folders. */
 @NullMarked
 public final class Folders {
+    /** The name of a home that a container keeps on its target's volume. It is never part of a tree. */
+    public static final String VOLUME_HOME = ".fileswarm-home";
+
     private Folders() {}
 
-    /** Whether a folder holds nothing but unfinished downloads and the {@code lost+found} of a new volume. */
+    /** Whether a folder holds nothing but unfinished downloads, a container's home and the {@code lost+found} of a new volume. */
     public static boolean isVacant(Path folder) throws IOException {
         try (Stream<Path> children = Files.list(folder)) {
-            return children.allMatch(child -> child.endsWith("lost+found") || LeftFile.isUnfinished(child));
+            return children.allMatch(child ->
+                    child.endsWith("lost+found") || child.endsWith(VOLUME_HOME) || LeftFile.isUnfinished(child));
         }
     }
 

@@ -45,8 +45,8 @@ final class SubscriptionErrors {
         return new AgentException(
                 ErrorCode.SUBSCRIPTION_CONFLICT,
                 "the subscription to " + subscription.reference() + " in " + subscription.folder()
-                        + " is set in config.toml",
-                "edit that file, and restart the agent");
+                        + " is set in config.toml, or by --foreground",
+                "edit that file or command line, and restart the agent");
     }
 
     static AgentException conflict(Subscription existing) {

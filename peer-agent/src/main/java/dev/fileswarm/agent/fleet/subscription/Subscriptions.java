@@ -201,7 +201,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         }
     }
 
-    private static void requireFolder(Subscription subscription) throws AgentException, IOException {
+    /** Creates the folder, and fails if the subscription cannot use it. */
+    public static void requireFolder(Subscription subscription) throws AgentException, IOException {
         TagPattern pattern = subscription.pattern();
         Path folder = subscription.folderPath();
         try {

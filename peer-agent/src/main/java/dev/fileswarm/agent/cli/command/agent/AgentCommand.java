@@ -24,10 +24,12 @@ import dev.fileswarm.agent.gateway.http.GatewaySettings;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.GatewayService;
+import dev.fileswarm.agent.service.Subscription;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -56,8 +58,18 @@ public abstract class AgentCommand extends Command {
         return true;
     }
 
+    /** What this run of the agent follows besides the home's subscriptions. */
+    protected List<Subscription> subscriptions() {
+        return List.of();
+    }
+
+    protected Optional<InetSocketAddress> metricsAddress() {
+        return MetricsAddress.configured(config());
+    }
+
     /** Runs the agent, with the gateway if the settings ask for it. */
-    final ExitStatus runAgent(String name, String bind) throws IOException, AgentException, InterruptedException {
+    protected final ExitStatus runAgent(String name, String bind)
+            throws IOException, AgentException, InterruptedException {
         return runAgent(name, bind, GatewayOptions.configured(invocation()));
     }
 
@@ -71,7 +83,7 @@ public abstract class AgentCommand extends Command {
             throws IOException, AgentException, InterruptedException {
 
         PortRange ports = portRange == null ? null : PortRange.parse(portRange, "--port-range");
-        Optional<InetSocketAddress> metrics = MetricsAddress.configured(config());
+        Optional<InetSocketAddress> metrics = metricsAddress();
         PeerName peer = chooseName(name);
         CountDownLatch closed = new CountDownLatch(1);
         try {
@@ -156,7 +168,10 @@ public abstract class AgentCommand extends Command {
         boolean isTold = false;
         while (true) {
             try {
-                return OwnAgent.start(invocation(), peer, ports, bind, limits, this::say);
+                return OwnAgent.start(
+                        invocation(),
+                        OwnAgent.settings(invocation(), peer, ports, bind, limits, subscriptions()),
+                        this::say);
             } catch (AgentException e) {
                 boolean isPassing = e.is(ErrorCode.HOME_IN_USE)
                         && BackgroundAgent.running(home()).isEmpty();

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.HasTargetVolume;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -17,10 +18,13 @@ import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -52,7 +56,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm get big.iso --background",
             "  fileswarm get logs.tar -o - | tar x"
         })
-public final class GetCommand extends Command {
+public final class GetCommand extends Command implements HasTargetVolume {
     private static final Pattern LOCAL_PATH = Pattern.compile("(\\.{1,2}|\\.{0,2}/.*|.*/)");
 
     @Parameters(
@@ -100,6 +104,16 @@ public final class GetCommand extends Command {
 
     @Mixin
     LimitOptions limits = new LimitOptions();
+
+    @Override
+    public Optional<Path> targetFolder() {
+        Destination destination = Destination.of(surroundings(), into, outputPath);
+        if (destination.isStdout()) return Optional.empty();
+        Path named = destination.folder().resolve(Objects.requireNonNullElse(destination.name(), ""));
+        // -o may name the mount point itself.
+        return Optional.of(
+                Files.isDirectory(named) && !Files.isWritable(destination.folder()) ? named : destination.folder());
+    }
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {

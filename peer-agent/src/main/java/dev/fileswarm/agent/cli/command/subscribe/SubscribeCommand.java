@@ -4,14 +4,16 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.HasTargetVolume;
 import dev.fileswarm.agent.cli.command.WritesFolder;
+import dev.fileswarm.agent.cli.command.agent.AgentCommand;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
+import dev.fileswarm.agent.fleet.subscription.Subscriptions;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BucketAccess;
 import dev.fileswarm.agent.service.Subscription;
@@ -19,6 +21,7 @@ import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.WaitLimit;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -27,8 +30,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Starts or changes a subscription. */
 @CommandLine.Command(
@@ -48,7 +53,10 @@ import picocli.CommandLine.Parameters;
             "  fileswarm subscribe 'anna/*' --archive --into /srv/archive --keep 20",
             "  fileswarm subscribe 'anna/*' --archive --into s3://models/fileswarm"
         })
-public final class SubscribeCommand extends Command implements WritesFolder {
+public final class SubscribeCommand extends AgentCommand implements WritesFolder, HasTargetVolume {
+    private static final List<String> FOREGROUND_OPTIONS =
+            List.of("--ready-port", "--port-range", "--limit-up", "--limit-down");
+
     @Parameters(index = "0", paramLabel = "OWNER/NAME[:TAG]", description = "What to follow. It need not exist yet.")
     String reference = "";
 
@@ -105,6 +113,43 @@ public final class SubscribeCommand extends Command implements WritesFolder {
     @Nullable
     String timeout;
 
+    @Option(
+            names = "--foreground",
+            description =
+                    "Run the agent in this process, and subscribe until it ends. The port and limit options need this.")
+    boolean foreground;
+
+    @Option(
+            names = "--ready-port",
+            paramLabel = "N",
+            description = "Serve /ready, /healthz and /metrics on this port of all addresses.")
+    @Nullable
+    Integer readyPort;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public boolean runsAgent() {
+        return foreground;
+    }
+
+    @Override
+    public Optional<Path> targetFolder() {
+        requireCompatibleOptions();
+        return foreground ? writtenFolder() : Optional.empty();
+    }
+
+    @Override
+    protected List<Subscription> subscriptions() {
+        return List.of(subscription());
+    }
+
+    @Override
+    protected Optional<InetSocketAddress> metricsAddress() {
+        return readyPort == null ? super.metricsAddress() : Optional.of(new InetSocketAddress(readyPort));
+    }
+
     @Override
     public Optional<Path> writtenFolder() {
         return Optional.of(subscription()).filter(one -> one.bucket().isEmpty()).map(Subscription::folderPath);
@@ -114,6 +159,11 @@ public final class SubscribeCommand extends Command implements WritesFolder {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Subscription subscription = subscription();
         WaitLimit waitLimit = waitLimit();
+        requireCompatibleOptions();
+        if (foreground) {
+            if (subscription.bucket().isEmpty()) Subscriptions.requireFolder(subscription);
+            return runAgent(member().requireName().value(), null);
+        }
         SubscriptionsService subscriptions = agent().subscriptions();
         Optional<BucketPath> bucket = subscription.bucket();
         if (bucket.isPresent()) tell(subscriptions.checkBucket(bucket.get()));
@@ -143,6 +193,18 @@ public final class SubscribeCommand extends Command implements WritesFolder {
         public String convert(String text) {
             Arguments.path(text);
             return text;
+        }
+    }
+
+    private void requireCompatibleOptions() {
+        if (foreground && waits)
+            throw CommandFailure.usage("--foreground cannot be combined with --wait", "probe --ready-port instead");
+        if (readyPort != null && (readyPort < 0 || readyPort > 65_535))
+            throw CommandFailure.usage(
+                    "invalid value " + readyPort + " for --ready-port", "use 1 to 65535, or 0 for any free port");
+        for (String option : FOREGROUND_OPTIONS) {
+            if (!foreground && spec.commandLine().getParseResult().hasMatchedOption(option))
+                throw CommandFailure.usage(option + " needs --foreground", "add that, or leave it out");
         }
     }
 

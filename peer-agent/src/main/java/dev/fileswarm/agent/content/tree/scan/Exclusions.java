@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.GlobList;
 import java.io.IOException;
@@ -45,7 +46,8 @@ final class Exclusions {
     /** @param names the entry's path below the root */
     Optional<LeftOutReason> reasonFor(Path location, List<String> names, boolean isFolder) {
         if (VERSION_CONTROL.contains(names.getLast())) return Optional.of(LeftOutReason.VERSION_CONTROL);
-        if (options.ownFiles().test(location)) return Optional.of(LeftOutReason.OWN_FILE);
+        if (options.ownFiles().test(location) || names.getLast().equals(Folders.VOLUME_HOME))
+            return Optional.of(LeftOutReason.OWN_FILE);
         for (Rule rule : rules) {
             GlobList.Match match = rule.patterns().match(names.subList(rule.depth(), names.size()), isFolder);
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());

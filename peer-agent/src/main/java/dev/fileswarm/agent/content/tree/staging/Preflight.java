@@ -28,6 +28,7 @@ final class Preflight {
     private Preflight() {}
 
     static void check(TreeIndex index, PathFilter filter, StagingFolder staging) throws IOException {
+        requireNoHome(index, staging);
         int roomForPath = MAX_PATH_BYTES - utf8Length(staging.content().toString()) - 1;
         long neededBytes = 0;
         long neededInodes = 0;
@@ -51,6 +52,17 @@ final class Preflight {
             Inodes.require(staging.parent(), neededInodes);
         }
         requireDistinctNames(index, staging);
+    }
+
+    /** A publisher must not write the settings or the pinned keys of a home that is in the target. */
+    private static void requireNoHome(TreeIndex index, StagingFolder staging) throws StoreException {
+        Path home = staging.parent().resolve(Folders.VOLUME_HOME);
+        if (!Files.exists(home) || index.find(Folders.VOLUME_HOME).isEmpty()) return;
+        throw new StoreException(
+                StoreException.Kind.NAME_REFUSED,
+                home,
+                "the artifact contains " + Folders.VOLUME_HOME + ", which could overwrite the home " + home,
+                "ask the publisher to leave it out");
     }
 
     /** Looks at the whole tree, since the check that links stay inside it assumes that its names are distinct. */
