@@ -141,7 +141,7 @@ class MonitoringTest {
     void other_paths_foreign_host_names_and_a_port_in_use_are_refused() throws Exception {
         start("mon-first", "");
         assertThat(metrics).hasHost("127.0.0.1");
-        assertThat(get("/").body()).contains("use /metrics or /ready");
+        assertThat(get("/").body()).contains("use /metrics, /ready or /healthz");
         try (Socket socket = new Socket(metrics.getHost(), metrics.getPort())) {
             socket.getOutputStream()
                     .write("GET /metrics HTTP/1.0\r\nHost: pages.example\r\n\r\n".getBytes(StandardCharsets.UTF_8));
