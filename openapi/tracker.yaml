@@ -10678,7 +10678,8 @@ paths:
   /api/v1/rollouts/{owner}/{name}/{tag}/promote:
     post:
       description: "For the owner, writers and operators. Lets the subscribers after\
-        \ the canaries switch. Changes nothing if the rollout is rolling or released."
+        \ the canaries switch, in a pause or with `noEligibleCanary`. Changes nothing\
+        \ if the rollout is rolling or released."
       operationId: promoteRollout
       parameters:
       - example: ann
@@ -13188,6 +13189,64 @@ components:
       - maySwitch
       - move
       - phase
+    Attachment:
+      type: object
+      properties:
+        hasFailed:
+          type: boolean
+          description: Whether its hook failed in the last switch.
+        hasHook:
+          type: boolean
+        name:
+          type: string
+          description: Untrusted text. Control characters are replaced by U+FFFD.
+          example: server-0
+          maxLength: 100
+        version:
+          type: integer
+          format: int64
+          description: The version that it uses.
+          maximum: 9007199254740991
+          minimum: 0
+      required:
+      - hasFailed
+      - hasHook
+      - name
+    Attachments:
+      type: object
+      description: The programs that are attached to a subscriber's folder. Reporting
+        them needs the feature `attachable`.
+      properties:
+        count:
+          type: integer
+          format: int32
+          description: "How many there are, listed or not."
+          maximum: 2147483647
+          minimum: 0
+        hasHook:
+          type: boolean
+          description: "Whether a switch would run a hook, attached or the subscriber's\
+            \ own."
+        items:
+          type: array
+          description: Those whose hook has failed come first.
+          items:
+            $ref: "#/components/schemas/Attachment"
+          maxItems: 10
+          minItems: 0
+        judged:
+          type: boolean
+          description: Whether a hook has accepted `liveVersion`.
+        withdrawn:
+          type: boolean
+          description: Whether it gives up its turn as a canary. It then does not
+            switch until that turn has ended.
+      required:
+      - count
+      - hasHook
+      - items
+      - judged
+      - withdrawn
     AuditEntry:
       type: object
       properties:
@@ -14015,7 +14074,8 @@ components:
           type: string
           description: "`good` if it was released and, if it had subscribers, became\
             \ live on more of them than it failed on; else `failed` if it halted or\
-            \ failed on any."
+            \ failed on any. An attachable subscriber on which no hook judged the\
+            \ version outvotes no failure."
           enum:
           - good
           - failed
@@ -15048,6 +15108,8 @@ components:
       type: object
       additionalProperties: false
       properties:
+        attachments:
+          $ref: "#/components/schemas/Attachments"
         attempt:
           type: integer
           format: int32
@@ -15221,6 +15283,10 @@ components:
         name:
           type: string
           example: model
+        noEligibleCanary:
+          type: boolean
+          description: True while it waits because no hook would judge the version
+            on any possible canary. A promotion goes on without one.
         owner:
           type: string
           example: ann
@@ -15505,6 +15571,8 @@ components:
     Subscriber:
       type: object
       properties:
+        attachments:
+          $ref: "#/components/schemas/Attachments"
         bytesDone:
           type: integer
           format: int64
@@ -15628,6 +15696,12 @@ components:
       type: object
       additionalProperties: false
       properties:
+        attachable:
+          type:
+          - boolean
+          - "null"
+          description: Whether the peer vouches for a version only through the hooks
+            that it reports. Needs the feature `attachable`.
         name:
           type:
           - string

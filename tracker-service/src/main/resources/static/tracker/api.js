@@ -91,6 +91,7 @@ import { Store } from '/kit/store.js';
  * @property {number} lost
  * @property {Phase} phase
  * @property {Phase} [haltedIn]
+ * @property {boolean} [noEligibleCanary]
  * @property {'running' | 'complete' | 'failed'} status
  * @property {number} attempt
  * @property {string} startedAt
@@ -116,6 +117,13 @@ import { Store } from '/kit/store.js';
  * @property {number} [bytesImported]
  * @property {string} [reason]
  * @property {string} [updatedAt]
+ * @property {Attachments} [attachments] only of an attachable subscription
+ */
+
+/**
+ * @typedef {object} Attachments
+ * @property {number} count
+ * @property {{name: string, version?: number, hasHook: boolean, hasFailed: boolean}[]} items the first few, failures first
  */
 
 const TIMEOUT_MILLIS = 30_000;

@@ -15,7 +15,7 @@ import { useSession } from './session.js';
 import { progressOf, STATE_ORDER, StateBadge, STATES } from './states.js';
 
 /** @import { Column } from '/kit/table.js' */
-/** @import { Subscriber } from './api.js' */
+/** @import { Attachments, Subscriber } from './api.js' */
 
 const MAX_TILES = 60;
 const MAX_LARGE_CELLS = 600;
@@ -113,6 +113,7 @@ function Tiles({ machines }) {
         </span>
         <span class="tile-state"><${Icon} name=${icon} />${label}</span>
         <small class="muted truncate" dir="auto">${detailOf(machine)}</small>
+        ${machine.attachments && html`<small class="muted truncate">${summaryOf(machine.attachments)}</small>`}
       </a>
     `;
   }
@@ -183,9 +184,32 @@ function MachineDialog({ machine }) {
   return html`
     <${Dialog} title=${peer} wide=${Boolean(reason)} onClose=${close} actions=${actions}>
       <${Facts} items=${facts} />
+      ${machine.attachments && html`<${Attached} attachments=${machine.attachments} />`}
       ${reason && html`<p class="reason full mono" dir="auto" tabindex="0">${reason}</p>`}
     <//>
   `;
+}
+
+/** @param {{attachments: Attachments}} props */
+function Attached({ attachments: { count, items } }) {
+  return html`
+    <p><b>${number(count)} attached</b></p>
+    <ul class="attached">
+      ${items.map(
+        ({ name, version, hasHook, hasFailed }) => html`<li>
+          <bdi>${name}</bdi> ${version ? `at v${version}` : 'waits for a version'}${' '}
+          ${hasFailed ? html`<${Badge} tone="danger">Hook failed<//>` : !hasHook && html`<${Badge} tone="neutral">No hook<//>`}
+        </li>`,
+      )}
+      ${count > items.length && html`<li>and ${number(count - items.length)} more</li>`}
+    </ul>
+  `;
+}
+
+/** @param {Attachments} attachments */
+function summaryOf({ count, items }) {
+  const failed = items.find((item) => item.hasFailed);
+  return failed ? html`Hook failed: <bdi>${failed.name}</bdi>` : `${number(count)} attached`;
 }
 
 /** @param {Subscriber} machine */

@@ -60,7 +60,7 @@ export function RolloutView({ owner, name, tag }) {
   return html`
     <${ViewHeader} title=${title} crumbs=${crumbs} badge=${html`<${RolloutBadge} rollout=${rollout} />`} subtitle=${describePhase(rollout)}>
       ${operator &&
-      rollout.phase === 'paused' &&
+      (rollout.phase === 'paused' || rollout.noEligibleCanary) &&
       html`<button type="button" class="primary" onClick=${() => promoteRollout(rollout).then(refresh)}><${Icon} name="play" />Promote</button>`}
       <a class="button" href=${href(['artifacts', owner, name])}><${Icon} name="package" />Versions</a>
       <${CopyButton} label="Copy subscribe command" text=${subscribe} />
@@ -93,7 +93,8 @@ async function load(path, signal) {
  * @param {Rollout} rollout
  * @returns {string}
  */
-function describePhase({ phase, status, version, pause, lost }) {
+function describePhase({ phase, status, version, pause, lost, noEligibleCanary }) {
+  if (noEligibleCanary) return `No machine can be a canary, since no hook would judge version ${version}. Attach a program with a hook, or promote it.`;
   if (phase === 'halted' && lost > 0) return `Halted. Machines that left after switching: ${lost}. No further machine switches to version ${version}.`;
   if (phase === 'halted') return `Halted. No further machine switches to version ${version}.`;
   if (phase === 'staging') return `All machines download version ${version} before any of them switches.`;
@@ -185,9 +186,9 @@ function RetryButton({ rollout, onRetry }) {
  *
  * @param {{rollout: Rollout, reference: string}} props
  */
-function Commands({ rollout: { phase, status, stuck, previous, rollback }, reference }) {
+function Commands({ rollout: { phase, status, stuck, previous, rollback, noEligibleCanary }, reference }) {
   const commands = [
-    phase === 'paused' && `fileswarm rollout promote ${reference}`,
+    (phase === 'paused' || noEligibleCanary) && `fileswarm rollout promote ${reference}`,
     (status === 'failed' || stuck > 0) && `fileswarm rollout retry ${reference}`,
     rollback ? `fileswarm rollback ${reference} --further` : previous && `fileswarm rollback ${reference}`,
   ].filter(Boolean);

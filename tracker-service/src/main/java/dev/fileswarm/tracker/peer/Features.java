@@ -22,7 +22,8 @@ final class Features {
             "dial-back",
             "sites",
             "steps",
-            "archives");
+            "archives",
+            "attachable");
 
     static final String DESCRIPTION =
             "The optional parts of the API that this tracker implements. Send a field that belongs to"

@@ -51,6 +51,11 @@ record Batch(List<String> switching, List<String> finishing, List<String> deferr
         return new Batch(union(switching, admitted), finishing, deferred, lost);
     }
 
+    Batch freeing(List<String> names) {
+        return new Batch(
+                switching.stream().filter(name -> !names.contains(name)).toList(), finishing, deferred, lost);
+    }
+
     Batch deferring(List<String> names) {
         return new Batch(switching, finishing, names, lost);
     }

@@ -2,9 +2,10 @@ package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.TagMove;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
@@ -30,25 +31,20 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
         RolloutDocument document = rollout.document();
         RecordedMove known = !all.isEmpty() && all.getFirst().move().counter() == move.counter()
                 ? all.removeFirst()
-                : new RecordedMove(move, null, document.phase(), 0, 0, 0);
-        int subscribers = Math.max(known.subscribers(), rollout.subscribers().size());
-        all.addFirst(new RecordedMove(
-                move, document.startedAt(), document.phase(), subscribers, known.live(), known.failed()));
-        // A lost subscriber counts as one on which the move has failed.
-        List<Report> reports = new ArrayList<>(rollout.reports());
-        reports.addAll(
-                Collections.nCopies(document.state().losses().names().size(), Report.failed(document, null, "lost")));
+                : RecordedMove.of(move, document.phase(), 0);
+        all.addFirst(known.withRollout(
+                document.startedAt(), document.phase(), rollout.subscribers().size()));
         return new HistoryDocument(
                 id,
                 revision,
-                trimmed(all.stream().map(one -> counted(one, all, reports)).toList()));
+                trimmed(all.stream().map(one -> counted(one, all, rollout)).toList()));
     }
 
     HistoryDocument withNextRevision() {
         return new HistoryDocument(id, revision + 1, moves);
     }
 
-    private static RecordedMove counted(RecordedMove recorded, List<RecordedMove> all, List<Report> reports) {
+    private static RecordedMove counted(RecordedMove recorded, List<RecordedMove> all, Rollout rollout) {
         long counter = recorded.move().counter();
         long number = recorded.move().number();
         List<Long> movesToVersion = all.stream()
@@ -56,14 +52,26 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
                 .filter(move -> move.number() == number)
                 .map(TagMove::counter)
                 .toList();
-        int live = 0;
-        int failed = 0;
-        for (Report report : reports) {
-            if (report.counter() < counter) continue;
-            if (runs(report, number, movesToVersion.contains(report.counter()))) live++;
-            else if (report.counter() == counter && report.state() == SubscriberState.FAILED) failed++;
+        // A lost subscriber counts as one on which the move has failed.
+        int failed = counter == rollout.document().counter()
+                ? rollout.document().state().losses().names().size()
+                : 0;
+        int vouching = 0;
+        Set<String> unjudged = new HashSet<>();
+        List<String> hooklessFailures = new ArrayList<>();
+        for (Subscriber subscriber : rollout.subscribers()) {
+            Report report =
+                    subscriber.stored() == null ? null : subscriber.stored().report();
+            if (report == null || report.counter() < counter) continue;
+            if (runs(report, number, movesToVersion.contains(report.counter()))) {
+                if (subscriber.vouches()) vouching++;
+                else unjudged.add(subscriber.key());
+            } else if (report.counter() == counter && report.state() == SubscriberState.FAILED) {
+                failed++;
+                if (subscriber.isHookless()) hooklessFailures.add(subscriber.key());
+            }
         }
-        return recorded.withCounts(live, failed);
+        return recorded.withCounts(new RecordedMove.Tally(vouching, unjudged, failed, hooklessFailures));
     }
 
     /**

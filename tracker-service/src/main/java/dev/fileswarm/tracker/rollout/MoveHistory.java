@@ -89,7 +89,7 @@ class MoveHistory {
                 .flatMap(most -> tags.publishedMove(rollout.tag(), most.getKey())
                         .map(move -> {
                             int live = most.getValue().intValue();
-                            return List.of(new RecordedMove(move, null, Phase.RELEASED, live, live, 0));
+                            return List.of(RecordedMove.of(move, Phase.RELEASED, live));
                         }))
                 .orElse(List.of());
     }

@@ -45,7 +45,8 @@ record MoveView(
         @Schema(
                 requiredMode = REQUIRED,
                 description = "`good` if it was released and, if it had subscribers, became live on more of them"
-                        + " than it failed on; else `failed` if it halted or failed on any.")
+                        + " than it failed on; else `failed` if it halted or failed on any."
+                        + " An attachable subscriber on which no hook judged the version outvotes no failure.")
         RecordedMove.Outcome outcome,
 
         @Schema(requiredMode = REQUIRED, description = "Whether the version has been removed since.")

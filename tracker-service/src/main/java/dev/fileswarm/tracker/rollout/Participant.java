@@ -23,7 +23,18 @@ record Participant(
         SubscriberState state,
         boolean blocked,
         boolean inCanaryGroup,
-        boolean runsThirdVersion) {
+        boolean runsThirdVersion,
+        Role role) {
+
+    /** Whether its switch says anything about the version. A subscriber that is not attachable is always a judge. */
+    enum Role {
+        /** A hook would judge its switch, or has accepted the version. */
+        JUDGE,
+        /** It has no hook now. If its turn has come, it may have begun to switch with one, and may yet report a failure. */
+        HOOKLESS,
+        /** It has given up its turn as a canary, or has become live without a hook. */
+        ABSTAINER
+    }
 
     enum Presence {
         ONLINE,
@@ -43,6 +54,10 @@ record Participant(
 
     boolean is(SubscriberState other) {
         return state == other;
+    }
+
+    boolean isJudge() {
+        return role == Role.JUDGE;
     }
 
     boolean hasVersion() {

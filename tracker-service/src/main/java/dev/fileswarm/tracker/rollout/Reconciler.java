@@ -52,7 +52,7 @@ class Reconciler {
         return update(id, Rollout::retried);
     }
 
-    /** Ends a pause, if there is one. Empty if the tag does not exist. */
+    /** See {@link RolloutState#promote}. Empty if the tag does not exist. */
     Optional<Rollout> promote(TagId id) {
         return update(id, Rollout::promoted);
     }

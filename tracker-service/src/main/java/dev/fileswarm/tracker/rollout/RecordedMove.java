@@ -3,6 +3,9 @@ package dev.fileswarm.tracker.rollout;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.fileswarm.tracker.artifact.TagMove;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +16,31 @@ import org.jspecify.annotations.Nullable;
  * @param subscribers the most subscribers that the rollout had
  * @param live the most subscribers that ran the version
  * @param failed the subscribers on which the version failed, less those on which it became live later
+ * @param unjudged how many of {@code live} do not vouch for the version; null if a tracker before 0.4.0 wrote the record
+ * @param hooklessFailures the names of those among {@code failed} that had no hook, so that becoming live without one repairs them
  */
-record RecordedMove(TagMove move, @Nullable Instant startedAt, Phase phase, int subscribers, int live, int failed) {
+record RecordedMove(
+        TagMove move,
+        @Nullable Instant startedAt,
+        Phase phase,
+        int subscribers,
+        int live,
+        int failed,
+        @Nullable Integer unjudged,
+        List<String> hooklessFailures) {
+    /** Bounds the document. */
+    private static final int MAX_HOOKLESS_FAILURES = 1_000;
+
+    /**
+     * What the stored reports say about a move now.
+     *
+     * @param vouching how many subscribers run the version and vouch for it
+     * @param unjudged the names of the others that run it
+     */
+    record Tally(int vouching, Set<String> unjudged, int failed, List<String> hooklessFailures) {}
+
     enum Outcome {
-        /** Released and, if it had subscribers, live on more of them than it failed on. */
+        /** Released and, if it had subscribers, live on more of them than it failed on. Against a failure, only those count that vouch for it. */
         @JsonProperty("good")
         GOOD,
         @JsonProperty("failed")
@@ -26,20 +50,50 @@ record RecordedMove(TagMove move, @Nullable Instant startedAt, Phase phase, int 
         UNFINISHED
     }
 
+    RecordedMove {
+        if (hooklessFailures == null) hooklessFailures = List.of();
+    }
+
+    /** A move without failures, for which all of its subscribers vouch. */
+    static RecordedMove of(TagMove move, Phase phase, int live) {
+        return new RecordedMove(move, null, phase, live, live, 0, 0, List.of());
+    }
+
     Outcome outcome() {
-        if (phase == Phase.RELEASED && (subscribers == 0 || live > failed)) return Outcome.GOOD;
+        int votes = failed == 0 ? live : vouching();
+        if (phase == Phase.RELEASED && (subscribers == 0 || votes > failed)) return Outcome.GOOD;
         return phase == Phase.HALTED || failed > 0 ? Outcome.FAILED : Outcome.UNFINISHED;
     }
 
-    /** Adds what the stored reports say now. */
-    RecordedMove withCounts(int liveNow, int failedNow) {
-        int gained = Math.max(0, liveNow - live);
+    RecordedMove withRollout(Instant start, Phase phaseNow, int subscribersNow) {
+        return new RecordedMove(
+                move, start, phaseNow, Math.max(subscribers, subscribersNow), live, failed, unjudged, hooklessFailures);
+    }
+
+    RecordedMove withCounts(Tally now) {
+        int mostLive = Math.max(live, now.vouching() + now.unjudged().size());
+        int mostVouching = Math.max(vouching(), now.vouching());
+        List<String> unrepaired = hooklessFailures.stream()
+                .filter(name -> !now.unjudged().contains(name))
+                .toList();
+        // A subscriber that has lost its hook since it failed is not added.
+        List<String> added = now.failed() > failed ? now.hooklessFailures() : List.of();
+        int repaired = (mostVouching - vouching()) + (hooklessFailures.size() - unrepaired.size());
         return new RecordedMove(
                 move,
                 startedAt,
                 phase,
-                Math.max(subscribers, live + gained),
-                live + gained,
-                Math.max(failedNow, failed - gained));
+                Math.max(subscribers, mostLive),
+                mostLive,
+                Math.max(now.failed(), failed - repaired),
+                mostLive - mostVouching,
+                Stream.concat(unrepaired.stream(), added.stream())
+                        .distinct()
+                        .limit(MAX_HOOKLESS_FAILURES)
+                        .toList());
+    }
+
+    private int vouching() {
+        return unjudged == null ? live : live - unjudged;
     }
 }

@@ -22,7 +22,8 @@ record Report(
         @Nullable String reason,
         @Nullable Long highestVersion,
         @Nullable Long bytesImported,
-        @Nullable Step step) {
+        @Nullable Step step,
+        @Nullable Attachments attachments) {
 
     /** The report of a subscriber that has said nothing about a rollout yet. */
     static Report waiting(RolloutDocument rollout, @Nullable Long liveVersion) {
@@ -31,6 +32,7 @@ record Report(
                 rollout.attempt(),
                 SubscriberState.WAITING,
                 liveVersion,
+                null,
                 null,
                 null,
                 null,
@@ -53,6 +55,7 @@ record Report(
                 null,
                 null,
                 reason,
+                null,
                 null,
                 null,
                 null);

@@ -36,7 +36,12 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 .append("reason", report.reason())
                 .append("highestVersion", report.highestVersion())
                 .append("bytesImported", report.bytesImported())
-                .append("step", report.step() == null ? null : report.step().toBson());
+                .append("step", report.step() == null ? null : report.step().toBson())
+                .append(
+                        "attachments",
+                        report.attachments() == null
+                                ? null
+                                : report.attachments().toBson());
         bson.values().removeIf(Objects::isNull);
         return bson;
     }
@@ -54,7 +59,8 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 bson.getString("reason"),
                 bson.getLong("highestVersion"),
                 bson.getLong("bytesImported"),
-                bson.get("step") instanceof Document step ? Step.of(step) : null);
+                bson.get("step") instanceof Document step ? Step.of(step) : null,
+                bson.get("attachments") instanceof Document attachments ? Attachments.of(attachments) : null);
         return new ReportDocument(
                 bson.getString("rollout"),
                 bson.getString("member"),

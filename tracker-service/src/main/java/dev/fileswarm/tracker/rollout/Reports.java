@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -86,8 +87,9 @@ class Reports {
         Set<TagId> urgent = new HashSet<>();
         for (ReportDocument one : changed) {
             Report before = former.get(one.id());
-            if (before != null && before.hasSameState(one.report())) continue;
-            metrics.reported(one.report().state());
+            if (before == null || !before.hasSameState(one.report()))
+                metrics.reported(one.report().state());
+            else if (Objects.equals(before.attachments(), one.report().attachments())) continue;
             TagId tag = TagId.parse(one.rollout());
             pending.stateChanged(tag);
             if (backlog.isSmall(tag) || one.report().state() == SubscriberState.FAILED) urgent.add(tag);

@@ -75,7 +75,8 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
             @Nullable
             Long bytesImported,
 
-            @Valid @Nullable Step step) {
+            @Valid @Nullable Step step,
+            @Valid @Nullable Attachments attachments) {
 
         Report report() {
 
@@ -91,7 +92,8 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
                     printable(reason),
                     highestVersion,
                     bytesImported,
-                    step);
+                    step,
+                    attachments);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.tracker.artifact.CurrentTag;
+import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.Sight;
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +20,19 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
         List<Subscriber> present = subscribers.stream()
                 .filter(one -> !one.hasVanishedFrom(document))
                 .toList();
-        return new Rollout(
-                tag, document.advanced(tag.strategy(), present, tag.move().number()), present);
+        List<Participant> all = new Rollout(tag, document, present).participants();
+        return new Rollout(tag, document.advanced(tag.strategy(), all), present);
+    }
+
+    private List<Participant> participants() {
+        Strategy strategy = tag.strategy();
+        return subscribers.stream()
+                .map(one -> one.participantIn(document, strategy, tag.move().number()))
+                .toList();
+    }
+
+    boolean hasNoEligibleCanary() {
+        return document.state().hasNoEligibleCanary(tag.strategy(), participants());
     }
 
     Rollout retried() {
@@ -28,7 +40,7 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
     }
 
     Rollout promoted() {
-        return advanced(tag, document.promoted(tag.strategy()), subscribers);
+        return advanced(tag, document.promoted(tag.strategy(), participants()), subscribers);
     }
 
     /** The last report of each subscriber that has sent one, whichever move it is about. */
@@ -44,6 +56,7 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
         Set<String> required = new HashSet<>(document.required());
         Set<String> canaries = new HashSet<>(document.canaries());
         Set<String> admitted = new HashSet<>(document.state().admitted());
+        boolean noEligibleCanary = hasNoEligibleCanary();
         return subscribers.stream()
                 .map(subscriber -> {
                     Subscriber seen = subscriber.seenWith(sight);
@@ -55,7 +68,8 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
                             document,
                             isRevealed && required.contains(seen.key()),
                             isRevealed && canaries.contains(seen.key()),
-                            !sight.isHidden(subscriber.peer()) && admitted.contains(seen.key()));
+                            !sight.isHidden(subscriber.peer()) && admitted.contains(seen.key()),
+                            noEligibleCanary);
                 })
                 .toList();
     }

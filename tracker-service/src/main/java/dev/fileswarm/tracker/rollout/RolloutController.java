@@ -166,7 +166,8 @@ class RolloutController {
     @Operation(
             operationId = "promoteRollout",
             summary = "Promote a paused rollout",
-            description = "For the owner, writers and operators. Lets the subscribers after the canaries switch."
+            description = "For the owner, writers and operators. Lets the subscribers after the canaries switch,"
+                    + " in a pause or with `noEligibleCanary`."
                     + " Changes nothing if the rollout is rolling or released.")
     @Fails({
         ErrorCode.VALIDATION_FAILED,

@@ -63,15 +63,12 @@ record RolloutDocument(
         return revised(online, state().retry(new HashSet<>(online)), idle, stuck);
     }
 
-    RolloutDocument promoted(Strategy strategy) {
-        return revised(required, state().promote(strategy), idle, stuck);
+    RolloutDocument promoted(Strategy strategy, List<Participant> all) {
+        return revised(required, state().promote(strategy, all), idle, stuck);
     }
 
     /** The record with every due transition made. */
-    RolloutDocument advanced(Strategy strategy, List<Subscriber> subscribers, long version) {
-        List<Participant> all = subscribers.stream()
-                .map(one -> one.participantIn(this, strategy, version))
-                .toList();
+    RolloutDocument advanced(Strategy strategy, List<Participant> all) {
         RolloutState next = state().advance(strategy, all);
         boolean isIdle = next.phase().isGated() && all.stream().noneMatch(Participant::isExpected);
         long offline = all.stream()

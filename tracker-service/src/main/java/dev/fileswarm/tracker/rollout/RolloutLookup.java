@@ -91,7 +91,8 @@ public class RolloutLookup {
         Stream<PeerName> archives = subscriptions.archivesOf(tag.artifact().owner()).stream()
                 .filter(set -> set.follows(tag))
                 .map(SubscriptionsDocument::peer);
-        return Stream.concat(subscriptions.membersCovering(tag).stream().map(Membership::nameIn), archives)
+        return Stream.concat(
+                        subscriptions.membersCovering(tag).keySet().stream().map(Membership::nameIn), archives)
                 .distinct()
                 .filter(readers::contains)
                 .toList();

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Too many {@link Losses} halt it too, except in a rollback. A canary that is offline holds it up, even if it was live.
  *
+ * <p>Only a {@link Participant.Role#JUDGE} becomes a canary. Without one, the canary phase ends by a promotion, or once the tag's
+ * first version is live.
+ *
  * @param haltedIn the phase that a retry returns to; null unless halted
  * @param attempt the number of retries
  * @param canaries names in lower case
@@ -73,9 +76,22 @@ record RolloutState(
         return phase == Phase.HALTED ? next.withBatch(places -> places.deferring(List.of())) : next;
     }
 
-    /** Ends a pause. Changes nothing in any other phase. */
-    RolloutState promote(Strategy strategy) {
-        return phase == Phase.PAUSED ? to(afterPause(strategy)) : this;
+    /** Ends a pause, or the wait for an eligible canary. Changes nothing otherwise. */
+    RolloutState promote(Strategy strategy, List<Participant> all) {
+        return phase == Phase.PAUSED || hasNoEligibleCanary(strategy, all) ? to(afterPause(strategy)) : this;
+    }
+
+    /** Whether the rollout stands still because no hook would judge the version on the subscribers that could be its canaries. */
+    boolean hasNoEligibleCanary(Strategy strategy, List<Participant> all) {
+        return phase == Phase.CANARY
+                && canaries.isEmpty()
+                && !isTakenAtOnce(strategy, all)
+                && all.stream().anyMatch(isInCanaryPool(strategy).and(one -> one.isOnline() && !one.isJudge()));
+    }
+
+    /** Whether this is the tag's first version, and all subscribers take it without a turn, since nothing can attach before that. */
+    private static boolean isTakenAtOnce(Strategy strategy, List<Participant> all) {
+        return strategy.previous() == null && all.stream().noneMatch(one -> one.isJudge() || one.runsThirdVersion());
     }
 
     boolean maySwitch(String name) {
@@ -97,11 +113,13 @@ record RolloutState(
         return phase == Phase.RELEASED ? List.of() : canaries;
     }
 
-    /** The subscribers that have to hear of a change within one phase and attempt. Leaving a batch needs no notice. */
+    /** The subscribers that have to hear of a change within one phase and attempt. Only a dismissed canary is told that it has left a batch. */
     List<String> reassignedSince(RolloutState former) {
         Set<String> before = new HashSet<>(former.admitted());
         Set<String> now = new HashSet<>(admitted());
-        return Stream.concat(now.stream(), batch == null ? before.stream() : Stream.empty())
+        Set<String> dismissed = new HashSet<>(former.canaries);
+        canaries.forEach(dismissed::remove);
+        return Stream.concat(now.stream(), dismissed.stream())
                 .filter(name -> before.contains(name) != now.contains(name))
                 .toList();
     }
@@ -179,24 +197,49 @@ record RolloutState(
 
     private RolloutState stepCanaries(Strategy strategy, List<Participant> all) {
         List<String> chosen = chooseCanaries(strategy, all);
-        RolloutState next = new RolloutState(phase, null, attempt, chosen, batch, losses);
-        boolean isProven = !chosen.isEmpty()
-                && !next.missesCanary(strategy, all)
-                && all.stream().filter(among(chosen)).allMatch(one -> one.is(SubscriberState.LIVE));
-        if (!isProven) return next.admit(strategy, all, among(chosen));
+        RolloutState next = new RolloutState(phase, null, attempt, chosen, batch, losses)
+                .withBatch(places -> places.freeing(names(all, isDismissed())));
+        boolean isOver = chosen.isEmpty()
+                ? isTakenAtOnce(strategy, all) && isSettled(all)
+                : !next.missesCanary(strategy, all)
+                        && all.stream().filter(among(chosen)).allMatch(one -> one.is(SubscriberState.LIVE));
+        if (!isOver) return next.admit(strategy, all, among(chosen));
         return next.to(strategy.pause() ? Phase.PAUSED : afterPause(strategy));
     }
 
+    private static boolean isSettled(List<Participant> all) {
+        return all.stream().anyMatch(one -> one.is(SubscriberState.LIVE))
+                && all.stream()
+                        .filter(Participant::isExpected)
+                        .allMatch(one -> one.state().isOutcome());
+    }
+
+    /** Once its turn has come, only the canary knows whether its hook left before the switch, or was killed by the version. */
+    private Predicate<Participant> isDismissed() {
+        Predicate<Participant> hadTurn = among(admitted()).or(among(losses.exposed()));
+        return among(canaries).and(one -> switch (one.role()) {
+            case JUDGE -> false;
+            case HOOKLESS -> !hadTurn.test(one);
+            case ABSTAINER -> true;
+        });
+    }
+
+    private static Predicate<Participant> isInCanaryPool(Strategy strategy) {
+        return one -> one.isExpected()
+                && !one.is(SubscriberState.FAILED)
+                && (strategy.canaryGroup() == null || one.inCanaryGroup());
+    }
+
     /**
-     * Keeps the canaries that are online or may have switched, and adds online subscribers that have not failed. The version may be
+     * Keeps the canaries that are online or may have switched, and adds online judges that have not failed. The version may be
      * why a canary went offline, so replacing that one could take down one machine after another.
      */
     private List<String> chooseCanaries(Strategy strategy, List<Participant> all) {
-        Predicate<Participant> isSuitable = one -> one.isExpected()
-                && !one.is(SubscriberState.FAILED)
-                && (strategy.canaryGroup() == null || one.inCanaryGroup());
-        List<String> kept = names(all, among(canaries).and(isSuitable.or(among(losses.exposed()))));
-        List<String> candidates = names(all, isSuitable.and(among(canaries).negate()));
+        Predicate<Participant> isSuitable = isInCanaryPool(strategy);
+        List<String> kept =
+                names(all, among(canaries).and(isDismissed().negate()).and(isSuitable.or(among(losses.exposed()))));
+        List<String> candidates = names(
+                all, isSuitable.and(Participant::isJudge).and(among(canaries).negate()));
         int available = kept.size() + candidates.size();
         int wanted = strategy.canaryGroup() != null
                 ? available

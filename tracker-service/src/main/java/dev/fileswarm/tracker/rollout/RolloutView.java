@@ -60,6 +60,12 @@ public record RolloutView(
         @Schema(description = "The phase that a retry of a halted rollout returns to.") @Nullable
         Phase haltedIn,
 
+        @Schema(
+                description =
+                        "True while it waits because no hook would judge the version on any possible canary. A promotion goes on without one.")
+        @Nullable
+        Boolean noEligibleCanary,
+
         @Schema(requiredMode = REQUIRED, description = "The number of retries.")
         int attempt,
 
@@ -175,6 +181,7 @@ public record RolloutView(
                 strategy.together(),
                 document.phase(),
                 document.haltedIn(),
+                rollout.hasNoEligibleCanary() ? Boolean.TRUE : null,
                 document.attempt(),
                 document.startedAt(),
                 version.size(),

@@ -4,6 +4,7 @@ import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Sight;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param stored its last report about the tag; null if it has sent none
  * @param excused whether it may only be offline because the tracker was
  * @param needsUpgrade whether its agent is too old for the artifact, and so gets no assignment
+ * @param attachable whether it vouches for a version only through the hooks that it reports
  */
-record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excused, boolean needsUpgrade) {
+record Subscriber(
+        PeerInfo peer, @Nullable ReportDocument stored, boolean excused, boolean needsUpgrade, boolean attachable) {
     /** The name in lower case. */
     String key() {
         return peer.name().key();
@@ -43,7 +46,37 @@ record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excuse
                 report.state(),
                 blocked,
                 strategy.canaryGroup() != null && peer.groups().contains(strategy.canaryGroup()),
-                runs != null && runs != version && !runs.equals(strategy.previous()));
+                runs != null && runs != version && !runs.equals(strategy.previous()),
+                roleIn(rollout, report, version));
+    }
+
+    private Participant.Role roleIn(RolloutDocument rollout, Report report, long version) {
+        if (!attachable) return Participant.Role.JUDGE;
+        Attachments attachments = attachments();
+        if (attachments.judged() && Objects.equals(report.liveVersion(), version)) return Participant.Role.JUDGE;
+        // A report about another move has lost its attachments in `reportIn`.
+        boolean hasWithdrawn =
+                report.attachments() != null && attachments.withdrawn() && report.attempt() == rollout.attempt();
+        if (hasWithdrawn || report.state() == SubscriberState.LIVE) return Participant.Role.ABSTAINER;
+        return attachments.hasHook() ? Participant.Role.JUDGE : Participant.Role.HOOKLESS;
+    }
+
+    /** From its last report, whichever move that is about. */
+    Attachments attachments() {
+        return Objects.requireNonNullElse(
+                stored == null ? null : stored.report().attachments(), Attachments.NONE);
+    }
+
+    /** Whether its use of its live version is evidence that the version works. */
+    boolean vouches() {
+        return !attachable || attachments().judged();
+    }
+
+    /** Whether a failure that it reports cannot be a hook's. */
+    boolean isHookless() {
+        return attachable
+                && !attachments().hasHook()
+                && attachments().items().stream().noneMatch(Attachments.Item::hasFailed);
     }
 
     /** Whether it is an ephemeral member whose lease has ended. Its failure in this attempt still counts. */
@@ -64,6 +97,7 @@ record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excuse
                 seen,
                 stored == null || stored.updatedAt().isAfter(seen.lastSeenAt()) ? null : stored,
                 excused,
-                needsUpgrade);
+                needsUpgrade,
+                attachable);
     }
 }

@@ -54,7 +54,8 @@ class SubscriberController {
     @PutMapping("/subscriptions")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void replace(@Valid @RequestBody SubscriptionsRequest request, Caller caller) {
-        subscriptions.replace(Membership.of(peers.member(caller)), request.subscriptions(), request.archived());
+        subscriptions.replace(
+                Membership.of(peers.member(caller)), request.subscriptions(), request.attachable(), request.archived());
     }
 
     @Operation(

@@ -53,13 +53,24 @@ record SubscriberView(
         @Nullable
         Long bytesImported,
 
-        @Nullable Step step) {
+        @Nullable Step step,
+        @Nullable Attachments attachments) {
+    /** Publishers before 0.4.0 show only this of {@code noEligibleCanary}. */
+    private static final String NO_CANARY = "waits for a canary with a hook";
 
     static SubscriberView of(
-            Subscriber subscriber, RolloutDocument rollout, boolean required, boolean canary, boolean admitted) {
+            Subscriber subscriber,
+            RolloutDocument rollout,
+            boolean required,
+            boolean canary,
+            boolean admitted,
+            boolean noEligibleCanary) {
         Report report = subscriber.reportIn(rollout);
         boolean online = subscriber.peer().online();
         ReportDocument stored = subscriber.stored();
+        String obstacle = noEligibleCanary && report.state() == SubscriberState.STAGED
+                ? NO_CANARY
+                : rollout.state().obstacleOf(subscriber.key(), report.state());
         return new SubscriberView(
                 subscriber.peer().name().text(),
                 online || report.state().isOutcome() ? report.state() : SubscriberState.OFFLINE,
@@ -72,13 +83,12 @@ record SubscriberView(
                 report.bytesTotal(),
                 online ? report.bytesPerSecond() : null,
                 report.bytesReceived(),
-                online && report.reason() == null
-                        ? rollout.state().obstacleOf(subscriber.key(), report.state())
-                        : report.reason(),
+                online && report.reason() == null ? obstacle : report.reason(),
                 stored == null ? null : stored.updatedAt(),
                 subscriber.peer().site(),
                 report.bytesImported(),
-                online ? report.step() : null);
+                online ? report.step() : null,
+                subscriber.attachable() ? subscriber.attachments() : null);
     }
 
     /** The name in lower case, by which lists are sorted. */

@@ -35,7 +35,8 @@ class Subscribers {
 
     /** The tag's subscribers, by name. A subscription to a private artifact counts only for a reader. */
     List<Subscriber> of(TagId tag, Audience audience) {
-        Set<String> members = Set.copyOf(subscriptions.membersCovering(tag));
+        Map<String, Boolean> attachable = subscriptions.membersCovering(tag);
+        Set<String> members = attachable.keySet();
         if (members.isEmpty()) return List.of();
         Map<String, ReportDocument> reported =
                 reports.about(tag).stream().collect(Collectors.toMap(ReportDocument::member, Function.identity()));
@@ -46,7 +47,8 @@ class Subscribers {
                         peer,
                         reported.get(Membership.of(peer).text()),
                         !peer.online() && grace.excuses(peer.lastSeenAt(), now),
-                        audience.needsUpgradeOf(peer)))
+                        audience.needsUpgradeOf(peer),
+                        attachable.getOrDefault(Membership.of(peer).text(), false)))
                 .sorted(Comparator.comparing(Subscriber::key))
                 .toList();
     }

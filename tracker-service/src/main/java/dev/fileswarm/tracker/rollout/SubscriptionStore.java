@@ -13,6 +13,7 @@ import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
@@ -70,14 +72,27 @@ class SubscriptionStore implements StoreIndexes {
         return sets;
     }
 
-    /** The memberships whose subscriptions cover a tag, each once. */
-    List<String> membersCovering(TagId tag) {
-        return Objects.requireNonNull(mongo.execute(
+    /** The memberships whose subscriptions cover a tag, and for each whether that subscription is attachable. */
+    Map<String, Boolean> membersCovering(TagId tag) {
+        List<String> keys = Subscription.keysCovering(tag);
+        Map<String, Boolean> members = membersWithAny(keys);
+        // A subscription by name takes precedence over a wildcard.
+        if (members.containsValue(true)) members.putAll(membersWithAny(List.of(tag.key())));
+        return members;
+    }
+
+    private Map<String, Boolean> membersWithAny(List<String> keys) {
+        List<Document> sets = Objects.requireNonNull(mongo.execute(
                 SUBSCRIPTIONS,
-                all -> all.find(Filters.in("keys", Subscription.keysCovering(tag)))
-                        .projection(Projections.include("member"))
-                        .map(found -> found.getString("member"))
+                all -> all.find(Filters.in("keys", keys))
+                        .projection(Projections.include("member", "attachable"))
                         .into(new ArrayList<>())));
+        Map<String, Boolean> members = new HashMap<>();
+        for (Document set : sets)
+            members.put(
+                    set.getString("member"),
+                    !Collections.disjoint(keys, set.getList("attachable", String.class, List.of())));
+        return members;
     }
 
     /** The sets that archive any of an owner's artifacts. */

@@ -78,9 +78,12 @@ class Subscriptions {
         this.access = access;
     }
 
-    void replace(Membership member, List<Subscription> wanted, List<Subscription> archived) {
+    void replace(
+            Membership member, List<Subscription> wanted, List<Subscription> attachable, List<Subscription> archived) {
         limits.take(Rate.SUBSCRIBES_PER_PEER, member.name().key());
-        SubscriptionsDocument next = SubscriptionsDocument.of(member, wanted).withArchives(archived);
+        SubscriptionsDocument next = SubscriptionsDocument.of(member, wanted)
+                .withAttachable(attachable)
+                .withArchives(archived);
         limits.require(Quota.SUBSCRIPTIONS_PER_PEER, next.size(), () -> 0);
         store(member, next);
     }
@@ -167,7 +170,8 @@ class Subscriptions {
             Set<Subscription> before = Set.copyOf(former.subscriptions());
             Set<Subscription> now = Set.copyOf(next.subscriptions());
             pending.subscriptionsChanged(Stream.concat(before.stream(), now.stream())
-                    .filter(one -> before.contains(one) != now.contains(one))
+                    .filter(one -> before.contains(one) != now.contains(one)
+                            || former.isAttachable(one) != next.isAttachable(one))
                     .toList());
         }
         // Also for an unchanged set, which may repeat a request that was interrupted here.

@@ -24,6 +24,7 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param owners the owners in lower case, indexed
  * @param archives the {@link Subscription#key} of each archive. Trackers before 0.4.0 ignore the field, and so count none as a subscriber.
  * @param archivedOwners their owners in lower case, indexed
+ * @param attachable those of the keys whose subscriptions are attachable, sorted
  */
 @Document(SubscriptionStore.SUBSCRIPTIONS)
 record SubscriptionsDocument(
@@ -33,10 +34,12 @@ record SubscriptionsDocument(
         List<String> keys,
         List<String> owners,
         List<String> archives,
-        List<String> archivedOwners) {
+        List<String> archivedOwners,
+        List<String> attachable) {
     SubscriptionsDocument {
         if (archives == null) archives = List.of();
         if (archivedOwners == null) archivedOwners = List.of();
+        if (attachable == null) attachable = List.of();
     }
 
     static SubscriptionsDocument of(Membership member, Collection<Subscription> subscriptions) {
@@ -51,6 +54,7 @@ record SubscriptionsDocument(
                 sorted.stream().map(Subscription::key).toList(),
                 sorted.stream().map(one -> one.owner().key()).distinct().toList(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -61,12 +65,25 @@ record SubscriptionsDocument(
                 items,
                 keys,
                 owners,
-                wanted.stream().map(Subscription::key).distinct().sorted().toList(),
+                sortedKeys(wanted),
                 wanted.stream()
                         .map(one -> one.owner().key())
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                attachable);
+    }
+
+    SubscriptionsDocument withAttachable(Collection<Subscription> wanted) {
+        return new SubscriptionsDocument(id, member, items, keys, owners, archives, archivedOwners, sortedKeys(wanted));
+    }
+
+    private static List<String> sortedKeys(Collection<Subscription> subscriptions) {
+        return subscriptions.stream().map(Subscription::key).distinct().sorted().toList();
+    }
+
+    boolean isAttachable(Subscription subscription) {
+        return Collections.binarySearch(attachable, subscription.key()) >= 0;
     }
 
     int size() {

@@ -35,7 +35,18 @@ record SubscriptionsRequest(
             @Schema(description = "Leave it out to follow all of the owner's artifacts.") @Nullable
             String name,
 
-            @NotNull String tag) {}
+            @NotNull String tag,
+
+            @Schema(
+                    description =
+                            "Whether the peer vouches for a version only through the hooks that it reports. Needs the feature `attachable`.")
+            @Nullable
+            Boolean attachable) {
+        Subscription subscription() {
+            TagId.requireValidName(tag);
+            return new Subscription(PeerName.of(owner), name, tag);
+        }
+    }
 
     List<Subscription> archived() {
         if (archives == null) return List.of();
@@ -46,9 +57,13 @@ record SubscriptionsRequest(
     }
 
     List<Subscription> subscriptions() {
-        items.forEach(item -> TagId.requireValidName(item.tag()));
+        return items.stream().map(Item::subscription).toList();
+    }
+
+    List<Subscription> attachable() {
         return items.stream()
-                .map(item -> new Subscription(PeerName.of(item.owner()), item.name(), item.tag()))
+                .filter(item -> Boolean.TRUE.equals(item.attachable()))
+                .map(Item::subscription)
                 .toList();
     }
 }

@@ -62,7 +62,7 @@ final class AutoscaledFleet {
                 null,
                 false);
         state = RolloutState.start(strategy, state == null ? null : state.batch());
-        history.add(new RecordedMove(null, null, state.phase(), SIZE, 0, 0));
+        history.add(RecordedMove.of(null, state.phase(), 0).withRollout(null, state.phase(), SIZE));
         if (next != Version.GOOD) deadlyMoves.add(move());
 
         for (int step = 0; step < STEPS; step++) step();
@@ -94,7 +94,7 @@ final class AutoscaledFleet {
     private void operate() {
         state = state.phase() == Phase.HALTED && version == Version.GOOD
                 ? state.retry(machines.stream().map(machine -> machine.name).collect(Collectors.toSet()))
-                : state.promote(strategy);
+                : state.promote(strategy, List.of());
         advance();
     }
 
@@ -128,8 +128,7 @@ final class AutoscaledFleet {
 
     private void act(SimulatedMachine machine) {
         switch (random.nextInt(3)) {
-            case 0 ->
-                machine.hear(new SimulatedMachine.Assignment(move(), state.attempt(), state.maySwitch(machine.name)));
+            case 0 -> machine.hear(SimulatedMachine.Assignment.of(move(), state, machine.name));
             case 1 -> {
                 machine.report();
                 advance();
@@ -156,11 +155,13 @@ final class AutoscaledFleet {
                 state.equals(former) || state.advance(strategy, known).equals(state),
                 "a second tracker would change nothing");
         RecordedMove last = history.removeLast();
-        history.add(new RecordedMove(null, null, state.phase(), SIZE, last.live(), last.failed())
-                .withCounts(
+        history.add(last.withRollout(null, state.phase(), SIZE)
+                .withCounts(new RecordedMove.Tally(
                         Participant.names(known, one -> one.is(SubscriberState.LIVE))
                                 .size(),
-                        state.losses().names().size()));
+                        Set.of(),
+                        state.losses().names().size(),
+                        List.of())));
     }
 
     private int move() {

@@ -21,7 +21,7 @@ class RolloutSimulationTest {
         Set<Phase> seen = EnumSet.noneOf(Phase.class);
         int fullBatches = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
-            Simulation simulation = new Simulation(seed);
+            Simulation simulation = new Simulation(seed, /* isAttachable= */ false);
             for (int step = 0; step < STEPS; step++) {
                 simulation.step();
                 seen.add(simulation.state.phase());
@@ -31,6 +31,20 @@ class RolloutSimulationTest {
         }
         assertThat(seen).containsExactly(Phase.values());
         assertThat(fullBatches).as("runs that used the whole batch").isGreaterThan(SEEDS / 2);
+    }
+
+    @Test
+    void while_hooks_come_and_go_only_a_judged_switch_or_a_promotion_ends_the_canary_phase() {
+        int skips = 0;
+        int dismissals = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Simulation simulation = new Simulation(seed, /* isAttachable= */ true);
+            for (int step = 0; step < STEPS; step++) simulation.step();
+            simulation.recover();
+            skips += simulation.skips;
+            dismissals += simulation.dismissals;
+        }
+        assertThat(List.of(skips, dismissals)).allMatch(count -> count > SEEDS / 10);
     }
 
     @Test
@@ -58,13 +72,18 @@ class RolloutSimulationTest {
         private final String batch;
         private final int limit;
         private final boolean hasGroup;
+        private final boolean isAttachable;
         private Strategy strategy;
         private RolloutState state;
         private int move;
         private boolean promoted;
+        private boolean skippedCanaries;
+        private int skips;
+        private int dismissals;
         private long mostSwitching;
 
-        Simulation(int seed) {
+        Simulation(int seed, boolean isAttachable) {
+            this.isAttachable = isAttachable;
             this.seed = seed;
             random = new SplittableRandom(seed);
             hasGroup = random.nextBoolean();
@@ -86,6 +105,7 @@ class RolloutSimulationTest {
             else if (dice < 25) machine.vanish();
             else if (dice < 60) machine.online = true;
             else if (dice < 150) advance();
+            else if (dice < 220 && isAttachable) machine.hasHook = random.nextInt(3) == 0;
             else if (machine.online) act(machine);
             checkBatch();
         }
@@ -117,12 +137,13 @@ class RolloutSimulationTest {
         }
 
         private void tell(SimulatedMachine machine) {
-            machine.hear(new SimulatedMachine.Assignment(move, state.attempt(), state.maySwitch(machine.name)));
+            machine.hear(SimulatedMachine.Assignment.of(move, state, machine.name));
         }
 
         private void moveTag() {
             move++;
             promoted = false;
+            skippedCanaries = false;
             strategy = random.nextInt(4) == 0
                     ? new Strategy(null, null, false, batch, false, null, true)
                     : new Strategy(
@@ -131,7 +152,7 @@ class RolloutSimulationTest {
                             random.nextBoolean(),
                             batch,
                             random.nextInt(4) == 0,
-                            null,
+                            1L,
                             false);
             state = RolloutState.start(strategy, state == null ? null : state.batch());
         }
@@ -145,14 +166,24 @@ class RolloutSimulationTest {
         }
 
         private void promote() {
+            if (isAttachable) advance();
+            RolloutState former = state;
             promoted |= state.phase() == Phase.PAUSED;
-            state = state.promote(strategy);
+            state = state.promote(strategy, known());
+            if (former.phase() != Phase.CANARY || state.phase() == Phase.CANARY) return;
+            require(former.canaries().isEmpty(), "a promotion passes no canary");
+            skippedCanaries = true;
+            skips++;
+        }
+
+        private List<Participant> known() {
+            return fleet.stream()
+                    .map(machine -> machine.participantIn(move, state.attempt()))
+                    .toList();
         }
 
         private void advance() {
-            List<Participant> known = fleet.stream()
-                    .map(machine -> machine.participantIn(move, state.attempt()))
-                    .toList();
+            List<Participant> known = known();
             RolloutState former = state;
             fleet.forEach(machine -> machine.writtenOff |=
                     !machine.online && former.batch().finishing().contains(machine.name));
@@ -160,8 +191,19 @@ class RolloutSimulationTest {
             require(state.advance(strategy, known).equals(state), "a second tracker would change nothing");
             require(!strategy.rollback() || state.phase() != Phase.HALTED, "a rollback does not halt");
             for (Participant one : known) {
+                checkCanary(one, former);
                 if (!one.is(SubscriberState.LIVE) && state.maySwitch(one.name()) && !former.maySwitch(one.name()))
                     checkAdmission(one, known, former);
+            }
+        }
+
+        private void checkCanary(Participant one, RolloutState former) {
+            boolean was = former.canaries().contains(one.name());
+            boolean is = state.canaries().contains(one.name());
+            if (is && !was) require(one.isJudge(), "a new canary has a hook");
+            if (was && !is && former.maySwitch(one.name()) && state.phase() == former.phase()) {
+                require(state.reassignedSince(former).contains(one.name()), "a dismissed canary is told");
+                dismissals++;
             }
         }
 
@@ -174,13 +216,13 @@ class RolloutSimulationTest {
             require(known.stream().noneMatch(one -> one.is(SubscriberState.FAILED)), "no failure is passed");
             if (state.canaries().contains(admitted.name())) {
                 require(admitted.inCanaryGroup() == hasGroup, "the canaries are from the group");
-            } else {
+            } else if (!skippedCanaries) {
                 require(promoted || !strategy.pause(), "only canaries switch before the promotion");
                 require(
-                        fleet.stream().anyMatch(machine -> machine.runs(move))
+                        fleet.stream().anyMatch(machine -> machine.hasJudged(move))
                                 && fleet.stream()
                                         .filter(machine -> state.canaries().contains(machine.name))
-                                        .allMatch(machine -> machine.runs(move)),
+                                        .allMatch(machine -> machine.hasJudged(move)),
                         "the canaries go first");
             }
         }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The transitions of a rollout. A subscriber is written {@code name=state}, with a leading {@code -} if it is offline. */
+/** The transitions of a rollout. A subscriber is written {@code name=state}, with a leading {@code -} if it is offline, and then {@code =role} unless it is a judge. */
 class RolloutStateTest {
 
     @ParameterizedTest(name = "{0}")
@@ -37,6 +37,10 @@ class RolloutStateTest {
             a newcomer fills a free place        | false    | 2      | CANARY   | a        | a=staged b=waiting          | CANARY   | a b
             a failure halts nothing once released| false    | 1      | RELEASED | a        | a=failed b=failed           | RELEASED | a
             only a retry ends a halt             | false    | 1      | HALTED   | a        | a=live b=live               | HALTED   | a
+            no hook, no canary                   | false    | 2      | CANARY   |          | a=waiting=HOOKLESS b=staged | CANARY   | b
+            a withdrawn canary is replaced       | false    | 1      | CANARY   | a        | a=staged=ABSTAINER b=staged | CANARY   | b
+            not one whose hook may have died     | false    | 1      | CANARY   | a        | a=staged=HOOKLESS b=staged  | CANARY   | a
+            an unjudged switch proves nothing    | false    | 1      | CANARY   | a        | a=live=ABSTAINER            | CANARY   |
             """)
     void advances(
             String name,
@@ -103,14 +107,21 @@ class RolloutStateTest {
     }
 
     private static Participant participant(String text) {
-        String[] parts = text.replace("-", "").split("=", 2);
+        String[] parts = text.replace("-", "").split("=", 3);
         Participant.Presence presence =
                 text.startsWith("-") ? Participant.Presence.OFFLINE : Participant.Presence.ONLINE;
-        return new Participant(parts[0], presence, SubscriberState.parse(parts[1]), false, false, false);
+        return new Participant(
+                parts[0],
+                presence,
+                SubscriberState.parse(parts[1]),
+                false,
+                false,
+                false,
+                parts.length < 3 ? Participant.Role.JUDGE : Participant.Role.valueOf(parts[2]));
     }
 
     private static Strategy strategy(String canary, boolean together) {
-        return new Strategy(canary, null, false, null, together, null, false);
+        return new Strategy(canary, null, false, null, together, 1L, false);
     }
 
     private static List<String> words(String text) {

@@ -2,21 +2,34 @@ package dev.fileswarm.tracker.rollout;
 
 /** A subscriber in {@link RolloutSimulationTest}. Like an agent, it hears its assignment late and reports late. */
 final class SimulatedMachine {
-    record Assignment(int move, int attempt, boolean maySwitch) {}
+    record Assignment(int move, int attempt, boolean maySwitch, boolean isCanary) {
+        static Assignment of(int move, RolloutState state, String name) {
+            boolean maySwitch = state.maySwitch(name);
+            return new Assignment(move, state.attempt(), maySwitch, maySwitch && state.phase() == Phase.CANARY);
+        }
+    }
 
     private record Status(int move, int attempt, SubscriberState state) {}
+
+    private record Hooks(boolean hasHook, int judgedMove, boolean withdrawn) {}
 
     final String name;
     final boolean inCanaryGroup;
     boolean online = true;
 
+    /** Whether a hook is attached. A machine that is not attachable always has one. */
+    boolean hasHook = true;
+
     /** Whether the rollout has stopped waiting for its hook, by a retry or a new move while it was offline. */
     boolean writtenOff;
 
-    private Assignment heard = new Assignment(0, 0, false);
+    private Assignment heard = new Assignment(0, 0, false, false);
     private Status actual = new Status(0, 0, SubscriberState.LIVE);
     private Status reported = actual;
     private int liveMove;
+    private int judgedMove;
+    private boolean withdrawn;
+    private Hooks reportedHooks = new Hooks(true, 0, false);
 
     /** The assignment whose hook is running; null if none is. */
     private Assignment hook;
@@ -29,11 +42,13 @@ final class SimulatedMachine {
     void hear(Assignment next) {
         boolean isNewTry = next.move() != heard.move() || next.attempt() != heard.attempt();
         heard = next;
+        if (isNewTry || !next.isCanary()) withdrawn = false;
         if (isNewTry) show(SubscriberState.WAITING);
     }
 
     void report() {
         reported = actual;
+        reportedHooks = new Hooks(hasHook, judgedMove, withdrawn);
     }
 
     /** Takes the next step, in which a download or a hook fails if {@code fails} is set. */
@@ -47,7 +62,8 @@ final class SimulatedMachine {
             case DOWNLOADING -> show(fails ? SubscriberState.FAILED : SubscriberState.STAGED);
             case STAGED -> {
                 writtenOff = false;
-                if (heard.maySwitch()) hook = heard;
+                withdrawn |= heard.isCanary() && !hasHook;
+                if (heard.maySwitch() && !withdrawn) hook = heard;
             }
             case LIVE, FAILED, OFFLINE -> {}
         }
@@ -56,7 +72,7 @@ final class SimulatedMachine {
     /** A crash. The agent forgets its turn, and resumes its hook when it returns. */
     void vanish() {
         online = false;
-        heard = new Assignment(heard.move(), heard.attempt(), false);
+        heard = new Assignment(heard.move(), heard.attempt(), false, false);
     }
 
     boolean isSwitching() {
@@ -94,11 +110,25 @@ final class SimulatedMachine {
                 isOutdated ? SubscriberState.WAITING : reported.state(),
                 false,
                 inCanaryGroup,
-                false);
+                false,
+                roleIn(move, attempt));
+    }
+
+    private Participant.Role roleIn(int move, int attempt) {
+        if (reportedHooks.judgedMove() == move) return Participant.Role.JUDGE;
+        boolean isCurrent = reported.move() == move && reported.attempt() == attempt;
+        if (isCurrent && (reportedHooks.withdrawn() || reported.state() == SubscriberState.LIVE))
+            return Participant.Role.ABSTAINER;
+        return reportedHooks.hasHook() ? Participant.Role.JUDGE : Participant.Role.HOOKLESS;
+    }
+
+    boolean hasJudged(int move) {
+        return judgedMove == move;
     }
 
     private void endHook(boolean fails) {
         if (!fails) liveMove = hook.move();
+        if (!fails && hasHook) judgedMove = hook.move();
         if (hook.move() == heard.move() && hook.attempt() == heard.attempt())
             show(fails ? SubscriberState.FAILED : SubscriberState.LIVE);
         hook = null;
