@@ -262,6 +262,37 @@ class TrackerPageTest {
     }
 
     @Test
+    void a_machine_lists_its_attached_programs_and_a_rollout_without_a_canary_is_promoted() throws IOException {
+        push("served", "first");
+        RestPeer node = peer("kube-1");
+        node.send(
+                "PUT",
+                "/subscriptions",
+                Map.of(
+                        "items",
+                        List.of(Map.of("owner", "ann", "name", "served", "tag", "latest", "attachable", true))));
+        Path changed = Files.writeString(network.folder("sources/served").resolve("data.txt"), "second");
+        ann.run("push", changed.getParent().toString(), "--canary=1").expect(0);
+        var pods = List.of(
+                Map.of("name", "<b>server-0", "version", 1, "hasHook", false, "hasFailed", true),
+                Map.of("name", "batch".repeat(20), "version", 1, "hasHook", false, "hasFailed", false));
+        var attachments = Map.of("count", 12, "items", pods, "hasHook", false, "judged", false, "withdrawn", false);
+        node.report("staged", Map.of("liveVersion", 1, "attachments", attachments));
+
+        signInAndOpen("rollouts/ann/served/latest");
+        browser.await(".view-header", "No machine can be a canary");
+        browser.click(".machine-tile", "Hook failed: <b>server-0");
+        assertThat(browser.await(".attached", "<b>server-0 at v1").getText()).contains("No hook", "and 10 more");
+        browser.assertPresentable("rollout-attached");
+        node.report("staged", Map.of("liveVersion", 1, "attachments", attachments)); // renews the lease
+
+        browser.click("dialog button", "Close");
+        browser.click("button", "Promote");
+        browser.confirm("Promote");
+        browser.await(".view-header", "Each machine switches to version 2");
+    }
+
+    @Test
     void a_large_rollout_has_a_cell_for_each_machine_and_a_table_for_details() throws IOException {
         push("image", "first");
         List<RestPeer> machines = subscribers("node-", 70, "image");

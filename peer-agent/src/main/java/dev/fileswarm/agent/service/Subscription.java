@@ -104,6 +104,11 @@ public record Subscription(
                 /* attachable= */ true);
     }
 
+    /** Whether only the hooks of attached programs judge a switch. */
+    public boolean reliesOnAttachedHooks() {
+        return attachable && onUpdate == null;
+    }
+
     public TagPattern pattern() {
         return TagPattern.parse(reference);
     }

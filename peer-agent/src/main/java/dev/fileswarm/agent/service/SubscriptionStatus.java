@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftovers old versions that retention has not removed
  * @param hidden stored subscriptions that are not followed, because this one conflicts with them
  * @param archivedVersions what an archive has whole, newest first
+ * @param attachments the programs that are attached to the folder
  */
 @NullMarked
 public record SubscriptionStatus(
@@ -29,7 +30,8 @@ public record SubscriptionStatus(
         SubscriberProgress progress,
         List<Leftover> leftovers,
         List<Subscription> hidden,
-        List<Long> archivedVersions) {
+        List<Long> archivedVersions,
+        List<Attachment> attachments) {
 
     /**
      * The folder of a version beyond those that the subscription keeps.
@@ -44,5 +46,6 @@ public record SubscriptionStatus(
         leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
         hidden = hidden == null ? List.of() : List.copyOf(hidden);
         archivedVersions = archivedVersions == null ? List.of() : List.copyOf(archivedVersions);
+        attachments = attachments == null ? List.of() : List.copyOf(attachments);
     }
 }

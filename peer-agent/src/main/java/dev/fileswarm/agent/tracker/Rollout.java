@@ -16,6 +16,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * @param counter the move's counter, which identifies the rollout
  * @param previous the last good version, as the move signs it; null for none
  * @param phase one of staging, canary, paused, rolling, released and halted
+ * @param noEligibleCanary whether it waits because no hook would judge the version on any possible canary
  * @param attempt the number of retries
  * @param completeCopies online peers that hold the whole version
  * @param recovering whether holders of the version may still be reconnecting after the tracker's start or outage
@@ -39,6 +40,7 @@ public record Rollout(
         @Nullable String batch,
         boolean together,
         String phase,
+        boolean noEligibleCanary,
         int attempt,
         Instant startedAt,
         long size,

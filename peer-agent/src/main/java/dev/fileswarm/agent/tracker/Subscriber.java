@@ -21,6 +21,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * @param reason why the subscriber waits or has failed; untrusted text that may have several lines
  * @param bytesImported what came from other sites; null if the subscriber's agent has not said
  * @param step the local work that is under way; null for none
+ * @param attachments null unless its subscription is attachable
  */
 @NullMarked
 public record Subscriber(
@@ -39,7 +40,8 @@ public record Subscriber(
         @Nullable Instant updatedAt,
         @Nullable String site,
         @Nullable Long bytesImported,
-        @Nullable StepProgress step) {
+        @Nullable StepProgress step,
+        @Nullable Attachments attachments) {
     public Subscriber {
         Required.field("peer", peer);
         Required.field("state", state);

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param highestVersion the highest version number that the subscriber has verified; only for a move that it refuses
  * @param bytesImported what came from other sites
  * @param step the local work that is under way
+ * @param attachments null unless the subscription is attachable
  */
 @NullMarked
 public record SubscriberReport(
@@ -31,7 +32,8 @@ public record SubscriberReport(
         @Nullable String reason,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long highestVersion,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long bytesImported,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepProgress step) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepProgress step,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Attachments attachments) {
     /** The tracker's limit, in characters. */
     public static final int MAX_REASON_LENGTH = 2_000;
 
@@ -66,12 +68,16 @@ public record SubscriberReport(
                 reason,
                 null,
                 null,
+                null,
                 null);
     }
 
     /** Sets the fields that only some trackers take. */
     public SubscriberReport withOptional(
-            @Nullable Long highestVersion, @Nullable Long bytesImported, @Nullable StepProgress step) {
+            @Nullable Long highestVersion,
+            @Nullable Long bytesImported,
+            @Nullable StepProgress step,
+            @Nullable Attachments attachments) {
         return new SubscriberReport(
                 owner,
                 name,
@@ -87,6 +93,7 @@ public record SubscriberReport(
                 reason,
                 highestVersion,
                 bytesImported,
-                step);
+                step,
+                attachments);
     }
 }

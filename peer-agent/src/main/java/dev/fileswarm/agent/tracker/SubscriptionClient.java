@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import java.util.List;
@@ -22,10 +23,16 @@ public final class SubscriptionClient {
     public record Entry(
             PeerName owner,
             @Nullable ArtifactName name,
-            @Nullable String tag) {}
+            @Nullable String tag,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean attachable) {}
 
     SubscriptionClient(TrackerClient tracker) {
         this.tracker = tracker;
+    }
+
+    /** Whether every tracker knows attachable subscriptions. Any one of them may choose the canaries. */
+    public boolean takesAttachable() throws TrackerException {
+        return tracker.trackersWithout(TrackerFeature.ATTACHABLE).isEmpty();
     }
 
     /** Replaces all subscriptions of this peer. Archives need {@link TrackerFeature#ARCHIVES}. */
@@ -50,7 +57,7 @@ public final class SubscriptionClient {
                         new Query("/assignments").with("after", after).with("limit", Page.MAX_LIMIT), ASSIGNMENTS));
     }
 
-    /** Leaves out what the tracker's release does not know. */
+    /** Leaves out what the tracker's release does not know. Attachments stay, or an unjudged switch would pass for a proof. */
     public void report(List<SubscriberReport> reports) throws TrackerException {
         boolean takesHighest = reports.stream().anyMatch(report -> report.highestVersion() != null)
                 && tracker.supports(TrackerFeature.HIGHEST_VERSION);
@@ -62,13 +69,14 @@ public final class SubscriptionClient {
                     .map(report -> report.withOptional(
                             takesHighest ? report.highestVersion() : null,
                             hasSite ? report.bytesImported() : null,
-                            takesSteps ? report.step() : null))
+                            takesSteps ? report.step() : null,
+                            report.attachments()))
                     .toList());
         } catch (TrackerProblemException e) {
             // During an upgrade, two requests may reach trackers of different releases.
             if (!e.is(ProblemCode.UNKNOWN_FIELD)) throw e;
             send(reports.stream()
-                    .map(report -> report.withOptional(null, null, null))
+                    .map(report -> report.withOptional(null, null, null, report.attachments()))
                     .toList());
         }
     }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 public enum TrackerFeature {
     /** Subscriptions can be archives. */
     ARCHIVES("archives"),
+    /** Subscriptions can be attachable, and their reports take {@link Attachments}. */
+    ATTACHABLE("attachable"),
     /** Artifacts can have readers. */
     READERS("readers"),
 

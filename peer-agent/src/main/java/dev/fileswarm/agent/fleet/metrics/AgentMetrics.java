@@ -92,10 +92,13 @@ public final class AgentMetrics {
         Map<Labels, Long> states = new HashMap<>();
         Map<Labels, Long> archived = new HashMap<>();
         Map<Labels, Long> newestArchived = new HashMap<>();
+        Map<Labels, Long> attached = new HashMap<>();
         for (SubscriptionStatus status : subscriptions) {
             Labels labels = Labels.of("artifact", status.artifact(), "folder", status.folder());
             boolean isArchive = status.subscription().archive();
             if (!isArchive) live.put(labels, LiveVersion.of(status).orElse(0L));
+            if (status.subscription().attachable())
+                attached.put(labels, (long) status.attachments().size());
             if (isArchive) {
                 archived.put(labels, (long) status.archivedVersions().size());
                 newestArchived.put(
@@ -113,6 +116,7 @@ public final class AgentMetrics {
                 gauge("ready", "1 if every subscription has a live version", live.containsValue(0L) ? 0 : 1),
                 gauge("subscription_live_version", "The version whose hook succeeded last, or 0", live),
                 gauge("subscription_wanted_version", "The version that the tag points to", wanted),
+                gauge("subscription_attachments", "How many programs are attached to the folder", attached),
                 gauge("archive_versions", "How many versions the archive has whole", archived),
                 gauge("archive_newest_version", "The newest of them, or 0", newestArchived),
                 gauge("subscription_state", "1 for the state that the subscription is in", states));

@@ -84,7 +84,8 @@ final class Activation {
             fail(change, failureOf(change, problem.get()));
             return;
         }
-        folder.save(folder.state().liveAt(change.to()));
+        boolean isJudged = subscription.attachable() && (subscription.onUpdate() != null || consumers.haveAccepted());
+        folder.save(folder.state().liveAt(change.to()).withJudged(isJudged ? change.to() : null));
         notices.accept(Advice.of(versionOf(change) + " is live in " + folder.current()));
     }
 

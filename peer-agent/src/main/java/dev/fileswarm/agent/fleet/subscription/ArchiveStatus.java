@@ -120,7 +120,9 @@ final class ArchiveStatus {
                 download.leftovers(),
                 0,
                 null,
-                List.of());
+                List.of(),
+                null,
+                /* hasWithdrawn= */ false);
     }
 
     private static SubscriberProgress naming(long number, SubscriberProgress progress) {

@@ -96,6 +96,11 @@ final class Consumers implements AutoCloseable {
         return status.isNewest(goal);
     }
 
+    /** Whether an attached hook has succeeded in the switch that is not settled yet. */
+    boolean haveAccepted() {
+        return roster.isAccepted();
+    }
+
     boolean hasHook() {
         return roster.hasHook();
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param versions the most recently live first, then those that have never been live
  * @param live the version whose hook has succeeded last; null for none
  * @param pending a switch that has begun and whose hook has not ended; null for none
+ * @param judged in an attachable folder, the version of the last successful switch if a hook accepted it; otherwise null
  */
 record FolderRecord(
         int format,
@@ -27,7 +28,8 @@ record FolderRecord(
         List<Version> versions,
         @Nullable Long live,
         @Nullable Switch pending,
-        @Nullable Failure failure) {
+        @Nullable Failure failure,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long judged) {
     static final int FORMAT = 1;
 
     /** How much of a version is on disk. */
@@ -147,7 +149,7 @@ record FolderRecord(
     }
 
     static FolderRecord empty(String artifact) {
-        return new FolderRecord(FORMAT, artifact, List.of(), null, null, null);
+        return new FolderRecord(FORMAT, artifact, List.of(), null, null, null, null);
     }
 
     Optional<Version> find(long number) {
@@ -159,17 +161,21 @@ record FolderRecord(
         List<Version> changed = new ArrayList<>(versions);
         if (find(version.number()).isEmpty()) changed.add(version);
         changed.replaceAll(other -> other.number() == version.number() ? version : other);
-        return new FolderRecord(format, artifact, changed, live, pending, failure);
+        return new FolderRecord(format, artifact, changed, live, pending, failure, judged);
     }
 
     FolderRecord without(long number) {
         List<Version> rest =
                 versions.stream().filter(version -> version.number() != number).toList();
-        return new FolderRecord(format, artifact, rest, live, pending, failure);
+        return new FolderRecord(format, artifact, rest, live, pending, failure, judged);
+    }
+
+    FolderRecord withJudged(@Nullable Long number) {
+        return new FolderRecord(format, artifact, versions, live, pending, failure, number);
     }
 
     FolderRecord switching(@Nullable Switch begun) {
-        return new FolderRecord(format, artifact, versions, live, begun, failure);
+        return new FolderRecord(format, artifact, versions, live, begun, failure, judged);
     }
 
     /** Ends the pending switch at a version. */
@@ -177,7 +183,7 @@ record FolderRecord(
         List<Version> byRecency = versions.stream()
                 .sorted(Comparator.comparing(version -> !Objects.equals(version.number(), number)))
                 .toList();
-        return new FolderRecord(format, artifact, byRecency, number, null, failure);
+        return new FolderRecord(format, artifact, byRecency, number, null, failure, judged);
     }
 
     /** An archive has no live version. Its newest comes first, since the next download shares files with that one. */
@@ -188,6 +194,7 @@ record FolderRecord(
                 versions.stream()
                         .sorted(Comparator.comparingLong(Version::number).reversed())
                         .toList(),
+                null,
                 null,
                 null,
                 null);
@@ -209,7 +216,7 @@ record FolderRecord(
     }
 
     FolderRecord failed(@Nullable Failure newFailure) {
-        return new FolderRecord(format, artifact, versions, live, pending, newFailure);
+        return new FolderRecord(format, artifact, versions, live, pending, newFailure, judged);
     }
 
     /** The versions that retention removes: all but the live one, the wanted ones, and the first {@code keep} complete ones. */

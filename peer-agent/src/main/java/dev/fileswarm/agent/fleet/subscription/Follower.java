@@ -49,6 +49,7 @@ final class Follower extends FolderWorker {
         this.consumers = new Consumers(subscription, reference, status, context.holds(), context.clock());
         this.hooks = new SwitchHooks(subscription, reference, status, consumers);
         this.firstVersion = new FirstVersion(subscription, status, context);
+        if (subscription.reliesOnAttachedHooks()) status.requireAttachedHook();
     }
 
     boolean lacksVersion() {
@@ -116,6 +117,7 @@ final class Follower extends FolderWorker {
     private void converge(Goal goal, SubscribedFolder folder) throws AgentException, IOException, InterruptedException {
         KeptVersions versions = versionsIn(folder);
         Optional<String> obstacle = showsFailure(goal) ? Optional.empty() : update(goal, folder, versions);
+        status.showJudged(folder.state().judged());
         if (!status.isNewest(goal)) return;
         if (obstacle.isPresent()) showProblem(goal, SubscriberProgress.waiting(obstacle.get()));
         else if (!showsFailure(goal)) showOutcome(goal, folder, versions);
@@ -133,7 +135,9 @@ final class Follower extends FolderWorker {
             failure = folder.state().failure();
             if (showsFailure(goal)) return Optional.empty();
             boolean isFirst = folder.state().live() == null;
-            boolean skipsTurn = isFirst && goal.isRollback() && !goal.isHalted();
+            // No hook can attach before there is a version, and no canary can be chosen before there is a hook.
+            boolean startsTag = subscription.reliesOnAttachedHooks() && !goal.hasLastGoodVersion();
+            boolean skipsTurn = isFirst && (goal.isRollback() || startsTag) && !goal.isHalted();
             if (isFirst && !skipsTurn) firstVersion.start(goal, folder, versions, activation);
             if (!status.isNewest(goal)) return Optional.empty();
             showIfReady(goal, folder, versions);
@@ -184,6 +188,7 @@ final class Follower extends FolderWorker {
         if (!consumers.awaitReconnection(goal)) return;
         // If the version kills a canary, the tracker must already know that it may have switched.
         if (goal.isCanary() && !status.showAndAwaitReport(goal, complete(goal, State.STAGED, null))) return;
+        if (goal.isCanary() && !status.takeTurn(goal)) return;
         SubscribedFolder.requireUsable(path, artifact); // the download may have taken hours
         if (!hooks.isEmpty()) status.show(goal, complete(goal, State.STAGED, "the hook is running"));
         activation.activate(version.number(), goal);

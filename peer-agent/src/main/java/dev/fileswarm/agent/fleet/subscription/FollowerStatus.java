@@ -24,6 +24,8 @@ final class FollowerStatus {
      * @param refused the tracker's last assignment if it failed verification; the progress then says why
      * @param importedBytes what has come from other sites since the goal's tag move
      * @param readyVersion the last good version, if the machine is ready with it until its turn
+     * @param judgedVersion see {@link FolderRecord#judged}
+     * @param hasWithdrawn whether the machine gives up its turn as a canary
      */
     record Snapshot(
             @Nullable Goal goal,
@@ -32,7 +34,16 @@ final class FollowerStatus {
             List<Leftover> leftovers,
             long importedBytes,
             @Nullable Long readyVersion,
-            List<Attachment> attachments) {}
+            List<Attachment> attachments,
+            @Nullable Long judgedVersion,
+            boolean hasWithdrawn) {}
+
+    /** A canary's turn. It leaves {@code OPEN} once, so the tracker never replaces a canary that goes on to switch. */
+    private enum Turn {
+        OPEN,
+        TAKEN,
+        WITHDRAWN
+    }
 
     private final Runnable onChange;
 
@@ -66,6 +77,15 @@ final class FollowerStatus {
 
     @GuardedBy("this")
     private List<Attachment> attachments = List.of();
+
+    @GuardedBy("this")
+    private boolean needsAttachedHook;
+
+    @GuardedBy("this")
+    private Turn turn = Turn.OPEN;
+
+    @GuardedBy("this")
+    private @Nullable Long judgedVersion;
 
     /** Names the missing files while they are being restored; otherwise null. */
     @GuardedBy("this")
@@ -108,6 +128,7 @@ final class FollowerStatus {
             readyVersion = null;
         }
         if (next == null || goal == null || next.counter() != goal.counter()) importedBytes = 0;
+        if (next == null || goal == null || !next.isSameTry(goal) || !next.isCanary()) turn = Turn.OPEN;
         goal = next;
         isNew = true;
         goalChanged();
@@ -172,6 +193,34 @@ final class FollowerStatus {
     synchronized void showAttachments(List<Attachment> next) {
         if (next.equals(attachments)) return;
         attachments = List.copyOf(next);
+        withdrawIfHookless();
+        onChange.run();
+    }
+
+    synchronized void showJudged(@Nullable Long version) {
+        judgedVersion = version;
+    }
+
+    /** From now on, the machine switches as a canary only while a hook is attached. */
+    synchronized void requireAttachedHook() {
+        needsAttachedHook = true;
+    }
+
+    /** Returns whether a staged canary may begin its switch. A hook that leaves after this may have been killed by the version. */
+    synchronized boolean takeTurn(Goal pursued) {
+        if (!isNewest(pursued) || turn == Turn.WITHDRAWN) return false;
+        turn = Turn.TAKEN;
+        return true;
+    }
+
+    /** In other states, as after a restart, the machine may have switched already. */
+    @GuardedBy("this")
+    private void withdrawIfHookless() {
+        if (!needsAttachedHook || turn != Turn.OPEN || goal == null || !goal.isCanary()) return;
+        boolean isBeforeSwitch = progress.state() == SubscriberProgress.State.STAGED
+                || (progress.state() == SubscriberProgress.State.DOWNLOADING && restoring == null);
+        if (!isBeforeSwitch || attachments.stream().anyMatch(Attachment::judgesNextSwitch)) return;
+        turn = Turn.WITHDRAWN;
         onChange.run();
     }
 
@@ -262,6 +311,7 @@ final class FollowerStatus {
         boolean isStart = progress.equals(SubscriberProgress.waiting(null))
                 && next.state() == SubscriberProgress.State.DOWNLOADING;
         progress = next;
+        withdrawIfHookless();
         if (isLive()) readyVersion = null;
         if (isOtherState && !isStart) onChange.run();
     }
@@ -278,6 +328,8 @@ final class FollowerStatus {
                 leftovers,
                 importedBytes,
                 staysOnLastGood ? readyVersion : null,
-                attachments);
+                attachments,
+                judgedVersion,
+                turn == Turn.WITHDRAWN);
     }
 }

@@ -58,6 +58,10 @@ record Goal(
         return !phase.equals("released") && Long.toString(number).equals(attributes.get(SignedTag.PREVIOUS));
     }
 
+    boolean hasLastGoodVersion() {
+        return attributes.containsKey(SignedTag.PREVIOUS);
+    }
+
     boolean isInBatches() {
         return attributes.containsKey("batch");
     }

@@ -1,10 +1,13 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Assignment;
+import dev.fileswarm.agent.tracker.Attachments;
 import dev.fileswarm.agent.tracker.SubscriberReport;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.TrackerException;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Tells the tracker how the followers stand: the start and progress of a download once a second, and other changes at once. Thread-safe. */
 final class Reporter {
@@ -100,18 +104,42 @@ final class Reporter {
     /** A tracker that was restored from a backup learns from a refusal which version numbers it has forgotten. */
     private Optional<SubscriberReport> reportOf(Follower follower, FollowerStatus.Snapshot status) throws IOException {
         Assignment refused = status.refused();
+        Long linked = SubscribedFolder.linkedVersion(follower.path()).orElse(null);
+        Attachments attachments = attachmentsOf(follower.subscription(), status, linked);
         if (refused != null) {
-            return Optional.of(reportOf(follower, refused.move().counter(), refused.attempt(), status.progress())
-                    .withOptional(artifacts.highestNumber(follower.reference()), null, null));
+            return Optional.of(
+                    reportOf(follower, refused.move().counter(), refused.attempt(), linked, status.progress())
+                            .withOptional(artifacts.highestNumber(follower.reference()), null, null, attachments));
         }
         return Optional.ofNullable(status.goal())
-                .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), status.progress())
+                .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), linked, status.progress())
                         .withOptional(
-                                null, status.importedBytes(), status.progress().step()));
+                                null, status.importedBytes(), status.progress().step(), attachments));
+    }
+
+    private static @Nullable Attachments attachmentsOf(
+            Subscription subscription, FollowerStatus.Snapshot status, @Nullable Long linked) {
+        if (!subscription.attachable()) return null;
+        List<Attachment> all = status.attachments();
+        List<Attachments.Item> listed = all.stream()
+                .sorted(Attachment.BY_URGENCY)
+                .limit(Attachments.MAX_ITEMS)
+                .map(one -> new Attachments.Item(
+                        Reasons.forTracker(one.name(), Attachments.MAX_NAME_LENGTH),
+                        one.version(),
+                        one.hasHook(),
+                        one.hasFailed()))
+                .toList();
+        return new Attachments(
+                all.size(),
+                listed,
+                subscription.onUpdate() != null || all.stream().anyMatch(Attachment::judgesNextSwitch),
+                linked != null && linked.equals(status.judgedVersion()),
+                status.hasWithdrawn());
     }
 
     private static SubscriberReport reportOf(
-            Follower follower, long counter, int attempt, SubscriberProgress progress) {
+            Follower follower, long counter, int attempt, @Nullable Long linked, SubscriberProgress progress) {
         Reference reference = follower.reference();
         return new SubscriberReport(
                 Objects.requireNonNull(reference.owner()),
@@ -120,7 +148,7 @@ final class Reporter {
                 counter,
                 attempt,
                 progress.state().toString(),
-                SubscribedFolder.linkedVersion(follower.path()).orElse(null),
+                linked,
                 progress.bytesDone(),
                 progress.bytesTotal(),
                 progress.bytesPerSecond(),

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
@@ -188,7 +189,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
             List<ArtifactName> names = Followers.knownArtifacts(subscription);
             if (names.isEmpty()) statuses.add(emptyStatus(subscription, idle));
             for (ArtifactName name : names)
-                statuses.add(status(subscription, name, null, null, idle, List.of(), List.of()));
+                statuses.add(status(subscription, name, null, null, idle, List.of(), List.of(), List.of()));
         }
         return statuses;
     }
@@ -200,7 +201,8 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
             @Nullable Long ready,
             SubscriberProgress progress,
             List<SubscriptionStatus.Leftover> leftovers,
-            List<Long> archivedVersions) {
+            List<Long> archivedVersions,
+            List<Attachment> attachments) {
 
         return new SubscriptionStatus(
                 subscription,
@@ -216,7 +218,8 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 progress,
                 leftovers,
                 hiddenBy(subscription),
-                archivedVersions);
+                archivedVersions,
+                attachments);
     }
 
     /** The status of a wildcard that covers nothing yet. */
@@ -232,6 +235,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 progress,
                 List.of(),
                 hiddenBy(subscription),
+                List.of(),
                 List.of());
     }
 }

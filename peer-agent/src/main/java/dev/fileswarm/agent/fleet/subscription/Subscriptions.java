@@ -139,6 +139,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         SubscriptionList before = list;
         SubscriptionList after = before.with(subscription);
         if (subscription.archive()) TrackerProblems.requireFeature(tracker, TrackerFeature.ARCHIVES, "--archive");
+        if (subscription.attachable())
+            TrackerProblems.requireFeature(tracker, TrackerFeature.ATTACHABLE, "--attachable");
         artifacts.pinOwner(subscription.pattern().owner());
         if (subscription.bucket().isEmpty()) {
             requireFolder(subscription);
@@ -317,7 +319,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                 status.readyVersion(),
                 goal == null && status.refused() == null ? withoutGoal : status.progress(),
                 status.leftovers(),
-                follower instanceof Archiver archiver ? archiver.archivedVersions() : List.of());
+                follower instanceof Archiver archiver ? archiver.archivedVersions() : List.of(),
+                status.attachments());
     }
 
     @Override

@@ -52,6 +52,7 @@ final class TrackerSync {
     private final AtomicBoolean mustRegister = new AtomicBoolean(true);
     private volatile List<Subscription> subscriptions = List.of();
     private volatile boolean refusesArchives;
+    private volatile boolean refusesAttachable;
     private volatile @Nullable Advice problem = Advice.of("the tracker has not answered yet");
 
     /** Keeps the answers of the tracker in order. */
@@ -86,6 +87,9 @@ final class TrackerSync {
     Advice problemOf(Subscription subscription) {
         if (refusesArchives && subscription.archive())
             return Advice.of("the tracker is too old for archives; ask its operator to upgrade it");
+        if (isRefused(subscription))
+            return Advice.of(
+                    "the tracker is too old for attachable subscriptions; ask its operator to upgrade every tracker of the cluster");
         return problem;
     }
 
@@ -128,9 +132,12 @@ final class TrackerSync {
         reporter.resend();
     }
 
-    /** An earlier tracker still gets the other subscriptions. It never hears of an archive as a subscriber. */
+    /** An earlier tracker still gets the other subscriptions. It never hears of an archive or an attachable one as a plain subscriber. */
     private void replace(List<Subscription> all) throws TrackerException {
-        List<SubscriptionClient.Entry> tags = entries(all, /* isArchive= */ false);
+        refusesAttachable = all.stream().anyMatch(Subscription::attachable) && !tracker.takesAttachable();
+        if (refusesAttachable) mustRegister.set(true);
+        List<SubscriptionClient.Entry> tags =
+                entries(all.stream().filter(one -> !isRefused(one)).toList(), /* isArchive= */ false);
         try {
             tracker.replace(tags, entries(all, /* isArchive= */ true));
             refusesArchives = false;
@@ -142,13 +149,18 @@ final class TrackerSync {
         }
     }
 
+    private boolean isRefused(Subscription subscription) {
+        return refusesAttachable && subscription.attachable();
+    }
+
     private static List<SubscriptionClient.Entry> entries(List<Subscription> all, boolean isArchive) {
         return all.stream()
                 .filter(one -> one.archive() == isArchive)
                 .map(one -> new SubscriptionClient.Entry(
                         one.pattern().owner(),
                         one.pattern().name(),
-                        one.followedTag().map(Reference.Tag::name).orElse(null)))
+                        one.followedTag().map(Reference.Tag::name).orElse(null),
+                        one.attachable()))
                 .toList();
     }
 
@@ -219,6 +231,7 @@ final class TrackerSync {
         for (Assignment assignment : assignments) {
             Follower follower = followers.followerOf(assignment.reference()).orElse(null);
             if (follower == null) continue; // this machine has not subscribed to it
+            if (isRefused(follower.subscription())) continue;
             unassigned.remove(follower);
             try {
                 follower.assign(goal(assignment, verify(assignment, stillVerified), follower));

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
@@ -14,10 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FollowerStatusTest {
     @Test
@@ -88,5 +92,26 @@ class FollowerStatusTest {
             return agents.push(Files.writeString(folder.resolve("app"), "app"), "app")
                     .version();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_canary_withdraws_only_before_its_switch_and_a_returning_hook_does_not_undo_that(boolean hasBegun)
+            throws InterruptedException {
+        List<Attachment> hooked = List.of(new Attachment("web", 1L, true, false));
+        Goal turn = new Goal(null, 2, 0, true, "canary", Map.of(), null);
+        FollowerStatus canary = new FollowerStatus(() -> {});
+        canary.requireAttachedHook();
+        canary.showAttachments(hooked);
+        canary.assign(turn);
+        canary.awaitGoal(Duration.ZERO);
+        canary.show(turn, new SubscriberProgress(SubscriberProgress.State.STAGED, 1, 1, 0, 0, null));
+        if (hasBegun) canary.takeTurn(turn);
+
+        canary.showAttachments(List.of());
+        canary.showAttachments(hooked);
+
+        assertThat(canary.snapshot().hasWithdrawn()).isEqualTo(!hasBegun);
+        assertThat(canary.takeTurn(turn)).isEqualTo(hasBegun);
     }
 }

@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
             "",
             "start moves a tag to an existing version, and supersedes the tag's running",
             "rollout. retry makes failed subscribers try again, and resumes a halted rollout.",
-            "promote continues a paused one. list shows the rollouts that have subscribers,",
-            "and history a tag's recent moves.",
+            "promote continues one that is paused or has no eligible canary. list shows the",
+            "rollouts that have subscribers, and history a tag's recent moves.",
             "",
             "Examples:",
             "  fileswarm rollout start model:v7 --canary 10%% --wait",
@@ -221,7 +221,7 @@ public final class RolloutCommand extends Command {
         PeerName owner = Objects.requireNonNullElse(reference.owner(), member().requireName());
         Reference owned = new Reference(owner, reference.name(), tag);
         Rollout rollout = ask(owned, tracker -> tracker.rollouts().rollout(owner, reference.name(), tag));
-        if (rollout.paused())
+        if (rollout.paused() || rollout.noEligibleCanary())
             resume("promoted", ask(owned, tracker -> tracker.rollouts().promote(owner, reference.name(), tag)), goal);
         else if (rollout.rolling() || rollout.released()) resume("no promotion is needed for", rollout, goal);
         else throw RolloutFailures.notPaused(rollout);

@@ -9,8 +9,10 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.tracker.Attachments;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.Collections;
@@ -62,7 +64,14 @@ final class RolloutDisplay {
                         || !rollout.halted()
                         || !snapshot.in(State.FAILED).isEmpty()))
             once(output::warn, Advice.of(snapshot.lossSentence()));
-        if (rollout.phase().equals("canary")
+        boolean needsNoCanary = rollout.previous() == null
+                && !snapshot.subscribers().isEmpty()
+                && snapshot.subscribers().stream()
+                        .map(Subscriber::attachments)
+                        .allMatch(attached -> attached != null && !attached.hasHook());
+        if (rollout.noEligibleCanary()) once(output::warn, RolloutFailures.noCanaryAdvice(snapshot));
+        else if (rollout.phase().equals("canary")
+                && !needsNoCanary
                 && rollout.canaryGroup() != null
                 && snapshot.subscribers().stream().noneMatch(Subscriber::canary))
             once(
@@ -77,7 +86,7 @@ final class RolloutDisplay {
     /** Replaces a terminal's redrawn table with one that stays. */
     void finish(RolloutSnapshot snapshot) {
         if (output.isForPerson()) print(snapshot, /* allRows= */ false);
-        else printSites(snapshot);
+        else printDetails(snapshot, /* allRows= */ false);
     }
 
     /** Prints one state. A terminal gets one screen of subscribers unless {@code allRows} is set. */
@@ -90,17 +99,32 @@ final class RolloutDisplay {
         } else {
             RolloutTable.forPipe(snapshot).forEach(output::line);
         }
-        printSites(snapshot);
+        printDetails(snapshot, allRows || !output.isForPerson());
     }
 
-    /** Piped output ends with one row for each subscriber, so there the sites go to stderr. */
-    private void printSites(RolloutSnapshot snapshot) {
+    private void printDetails(RolloutSnapshot snapshot, boolean allRows) {
+        if (!output.isJson()) printAttachments(snapshot, allRows ? Integer.MAX_VALUE : RolloutTable.SCREEN_ROWS);
         for (SiteTotal site : SiteTotal.of(snapshot)) {
             if (output.isJson()) output.event("site", RecordFields.of(site));
-            else if (output.isForPerson())
-                output.line(site.line(snapshot.rollout().size()));
-            else output.note(site.line(snapshot.rollout().size()));
+            else printDetail(site.line(snapshot.rollout().size()));
         }
+    }
+
+    private void printAttachments(RolloutSnapshot snapshot, int maxRows) {
+        for (Subscriber subscriber :
+                snapshot.byUrgency().stream().limit(maxRows).toList()) {
+            Attachments attached = subscriber.attachments();
+            if (attached == null) continue;
+            List<Attachment> listed =
+                    attached.items().stream().map(Attachment::of).toList();
+            printDetail(subscriber.peer() + ": " + Attachment.summary(listed, attached.count()));
+        }
+    }
+
+    /** Piped output ends with one row for each subscriber, so there the details go to stderr. */
+    private void printDetail(String line) {
+        if (output.isForPerson()) output.line(line);
+        else output.note(line);
     }
 
     /** Says how to subscribe. */

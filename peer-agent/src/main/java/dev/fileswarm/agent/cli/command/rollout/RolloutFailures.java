@@ -104,11 +104,20 @@ final class RolloutFailures {
 
     private static Advice nextStep(RolloutSnapshot snapshot) {
         if (snapshot.rollout().paused()) return promoteAdvice(snapshot);
+        if (snapshot.rollout().noEligibleCanary()) return noCanaryAdvice(snapshot);
         return snapshot.stuck().isEmpty() ? keepWatching(snapshot.rollout().reference()) : stuckAdvice(snapshot);
     }
 
     static Advice promoteAdvice(RolloutSnapshot snapshot) {
         return Advice.of("the rollout is paused after its canaries; to continue: ")
+                .command("rollout promote " + snapshot.argument());
+    }
+
+    static Advice noCanaryAdvice(RolloutSnapshot snapshot) {
+        Rollout rollout = snapshot.rollout();
+        String group = rollout.canaryGroup() == null ? "" : " in " + rollout.canaries();
+        return Advice.of("no subscriber" + group + " can be a canary, since no hook would judge v" + rollout.version()
+                        + "; attach a program with --on-update, or go on without a canary: ")
                 .command("rollout promote " + snapshot.argument());
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.tracker.Attachments;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.LinkedHashMap;
@@ -44,6 +45,7 @@ final class RolloutJson {
         fields.put("pause", rollout.pause());
         fields.put("movedBy", rollout.signer());
         fields.put("startedAt", Objects.toString(rollout.startedAt(), null));
+        if (rollout.noEligibleCanary()) fields.put("noEligibleCanary", true);
         return fields;
     }
 
@@ -62,6 +64,14 @@ final class RolloutJson {
         fields.put("reason", subscriber.reason());
         fields.put("switching", subscriber.switching());
         if (subscriber.step() != null) fields.put("step", RecordFields.of(subscriber.step()));
+        Attachments attachments = subscriber.attachments();
+        if (attachments != null) {
+            fields.put(
+                    "attachments",
+                    attachments.items().stream().map(RecordFields::of).toList());
+            fields.put("attachmentCount", attachments.count());
+            fields.put("judged", attachments.judged());
+        }
         if (subscriber.site() != null) {
             fields.put("site", subscriber.site());
             fields.put("bytesImported", subscriber.bytesImported());

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
@@ -40,6 +41,12 @@ final class StatusRows {
             fields.put("archive", true);
             fields.put("archivedVersions", status.archivedVersions());
         }
+        if (subscription.attachable()) {
+            fields.put("attachable", true);
+            fields.put(
+                    "attachments",
+                    status.attachments().stream().map(RecordFields::of).toList());
+        }
         if (!status.leftovers().isEmpty())
             fields.put(
                     "leftovers",
@@ -60,6 +67,10 @@ final class StatusRows {
                     + status.archivedVersions().stream()
                             .map(number -> "v" + number)
                             .collect(Collectors.joining(", "))));
+        if (!status.attachments().isEmpty())
+            notes.add(Advice.of(status.artifact() + ": "
+                    + Attachment.summary(
+                            status.attachments(), status.attachments().size())));
         for (SubscriptionStatus.Leftover left : status.leftovers())
             notes.add(Advice.of(status.artifact() + ": kept " + left.folder() + " (" + Sizes.of(left.bytes()) + "): "
                     + left.reason()));

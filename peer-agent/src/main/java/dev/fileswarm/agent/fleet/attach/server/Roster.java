@@ -44,6 +44,7 @@ public final class Roster {
         final Kind kind;
         final List<AttachedConsumer> awaited = new ArrayList<>();
         boolean isLastRound;
+        boolean isAccepted;
 
         @Nullable
         String failure;
@@ -203,6 +204,8 @@ public final class Roster {
             return;
         }
         askOnce(running.awaited, running.version);
+        running.isAccepted |=
+                running.awaited.stream().anyMatch(consumer -> consumer.isConnected() && !consumer.isBusy());
         running.awaited.retainAll(consumers);
         running.awaited.removeIf(consumer -> consumer.isConnected() ? !consumer.isBusy() : isRevert);
         if (!running.awaited.isEmpty() || running.isLastRound) return;
@@ -223,6 +226,11 @@ public final class Roster {
     /** An update is decided by its first failure, and a revert only by its last answer. */
     public synchronized boolean isDecided() {
         return change == null || change.awaited.isEmpty();
+    }
+
+    /** Whether a hook has succeeded in the current switch. An update whose consumers have all left is decided without one. */
+    public synchronized boolean isAccepted() {
+        return change != null && change.isAccepted;
     }
 
     /** The first failure of the current switch. */

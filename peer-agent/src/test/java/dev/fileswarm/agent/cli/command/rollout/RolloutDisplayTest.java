@@ -9,11 +9,14 @@ import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.service.RolloutSnapshot;
+import dev.fileswarm.agent.tracker.Attachments;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,7 @@ class RolloutDisplayTest {
             null,
             false,
             "released",
+            false,
             0,
             Instant.EPOCH,
             100_000_000,
@@ -68,7 +72,29 @@ class RolloutDisplayTest {
                 .containsExactly("ben: downloading", "cleo: downloading", "anna/model v1: released, 0 of 2 live");
     }
 
+    @Test
+    void attached_programs_are_named_on_one_printable_line_outside_a_pipes_table() {
+        Output output =
+                Output.of(new CommandLineRunner(Path.of("")).surroundings(out, err), new GlobalOptions(), () -> 0);
+        List<Attachments.Item> pods =
+                new ArrayList<>(Collections.nCopies(9, new Attachments.Item("a", 1L, false, false)));
+        pods.add(new Attachments.Item("pod\n\u001b[2J", 2L, true, true));
+        Subscriber node = downloading("ben", 1, new Attachments(25, pods, true, false, false));
+
+        new RolloutDisplay(output, false).print(new RolloutSnapshot(ROLLOUT, List.of(node)), false);
+
+        assertThat(out.toString(UTF_8)).doesNotContain("pod");
+        assertThat(err.toString(UTF_8))
+                .hasLineCount(1)
+                .contains("ben: attached: pod", "v2 (hook failed), a v1 (no hook)", "15 more")
+                .doesNotContain("\u001b");
+    }
+
     private Subscriber downloading(String name, long bytesPerSecond) {
+        return downloading(name, bytesPerSecond, null);
+    }
+
+    private Subscriber downloading(String name, long bytesPerSecond, Attachments attachments) {
         return new Subscriber(
                 new PeerName(name),
                 "downloading",
@@ -85,6 +111,7 @@ class RolloutDisplayTest {
                 null,
                 null,
                 null,
-                null);
+                null,
+                attachments);
     }
 }

@@ -73,6 +73,17 @@ class LiveWaitTest {
 
     private static SubscriptionStatus status(SubscriberProgress progress) {
         return new SubscriptionStatus(
-                MODEL, false, "anna/model", MODEL.folder(), null, 1L, null, progress, List.of(), List.of(), List.of());
+                MODEL,
+                false,
+                "anna/model",
+                MODEL.folder(),
+                null,
+                1L,
+                null,
+                progress,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 }

@@ -173,4 +173,20 @@ class RosterTest {
         for (int count = 1; count < Roster.MAX_CONSUMERS; count++) podAtV1("web");
         assertThatThrownBy(() -> podAtV1("web")).hasMessageContaining("already has");
     }
+
+    @Test
+    void a_switch_whose_consumers_have_all_left_is_decided_but_not_accepted() throws IOException {
+        Pod pod = podAtV1("web");
+        roster.begin(2, Roster.Kind.UPDATE);
+        pod.answer(2, null);
+        assertThat(roster.isAccepted()).isTrue();
+        roster.settle(2L);
+
+        pod.die();
+        roster.begin(3, Roster.Kind.UPDATE);
+        pass(AttachedConsumer.RECONNECT_TIMEOUT);
+
+        assertThat(roster.isDecided()).isTrue();
+        assertThat(roster.isAccepted()).isFalse();
+    }
 }
