@@ -134,6 +134,14 @@ class ClosedNetworksTest {
                 .expect(0);
         assertThat(push.awaitExit()).as(push.output()).isZero();
         assertThat(folder.resolve("at-office/current/data.bin")).hasSameBinaryContentAs(file);
+
+        // The limit keeps the archive from completing a copy, which would also silence the warning.
+        network.home("bridge").run("limit", "--down", "16KiB/s").expect(0);
+        network.file("more.bin", 4_000_000, 1);
+        assertThat(anna.run("push", file.getParent().toString(), "model")
+                        .expect(0)
+                        .err())
+                .doesNotContain("no path");
     }
 
     private void subscribe(String machine) {

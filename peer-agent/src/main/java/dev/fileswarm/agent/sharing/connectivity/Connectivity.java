@@ -55,16 +55,21 @@ public final class Connectivity implements ConnectivityService, FeedListener {
         }
     }
 
-    /** Returns a warning if this machine is closed, has the only copy of a version, and finds no path to the tag's subscribers. */
+    /** Returns a warning if this machine is closed, has the only copy of a version, and finds no path to a subscriber or archive. */
     public Optional<String> checkSubscribers(ArtifactVersion version, Reference.Tag tag) throws InterruptedException {
         if (reporter.state() == State.OPEN || reporter.state() == State.UNKNOWN) return Optional.empty();
         PeerName owner = new PeerName(version.owner());
         ArtifactName name = new ArtifactName(version.name());
         try {
             if (tracker.artifacts().completeCopies(owner, name, version.number(), self) > 0) return Optional.empty();
-            ConnectivityService.Paths paths = search(tracker.rollouts().subscribers(owner, name, tag).stream()
+            Stream<PeerName> archives = tracker.rollouts().archives(owner, name).stream()
+                    .filter(archive -> archive.online() && archive.follows(tag))
+                    .map(archive -> new PeerName(archive.peer()));
+            Stream<PeerName> subscribers = tracker.rollouts().subscribers(owner, name, tag).stream()
                     .filter(Subscriber::online)
-                    .map(Subscriber::peer));
+                    .map(Subscriber::peer);
+            ConnectivityService.Paths paths =
+                    search(Stream.concat(archives, subscribers).distinct());
             if (paths.unreachable().isEmpty() || reporter.awaitState() != State.CLOSED) return Optional.empty();
             return Optional.of("no path to " + paths.describeUnreachable()
                     + ": this machine is behind NAT or a firewall, and cannot connect there either; open a port on"
