@@ -1,0 +1,34 @@
+{{/* These templates take the chart's context. */}}
+
+{{- define "fileswarm.secretName" -}}
+{{ .Values.existingSecret | default (printf "%s-secrets" .Release.Name) }}
+{{- end }}
+
+{{/*
+The generated Secret's data as JSON, or {} with existingSecret. Keys that the cluster already has are kept.
+The result is cached in .Values, so that all templates see the same random values.
+*/}}
+{{- define "fileswarm.secretData" -}}
+{{- if not (or .Values.existingSecret .Values.cachedSecretData) }}
+  {{- $data := (lookup "v1" "Secret" .Release.Namespace (include "fileswarm.secretName" .)).data | default dict }}
+  {{- if not (hasKey $data "tls.key") }}
+    {{- $host := printf "%s-tracker.%s.svc" .Release.Name .Release.Namespace }}
+    {{- $certificate := genSelfSignedCert "fileswarm" nil (list $host) 36500 }}
+    {{- $data = merge (dict "tls.crt" (b64enc $certificate.Cert) "tls.key" (b64enc $certificate.Key)) $data }}
+  {{- end }}
+  {{- range list "operator-token" "node-invitation" "service-invitation" "application-invitation"
+      "publisher-key" "mirror-key" "archive-key" }}
+    {{- $data = merge $data (dict . (randAlphaNum 40 | b64enc)) }}
+  {{- end }}
+  {{- $data = merge $data (dict "installation-id" (randAlphaNum 8 | lower | b64enc)) }}
+  {{- $_ := set .Values "cachedSecretData" $data }}
+{{- end }}
+{{- .Values.cachedSecretData | default dict | toJson }}
+{{- end }}
+
+{{/* The default has the installation's id, because an agent's home refuses the tracker of another installation. */}}
+{{- define "fileswarm.hostPath" -}}
+{{- $id := get (include "fileswarm.secretData" . | fromJson) "installation-id" | b64dec }}
+{{- $folder := list .Release.Namespace .Release.Name $id | compact | join "_" }}
+{{- .Values.agent.hostPath | default (printf "/var/lib/fileswarm-nodes/%s" $folder) }}
+{{- end }}

@@ -1,0 +1,30 @@
+{{- /* Pod Security forbids a hostPath volume in a pod, but allows a claim that is bound to one. */}}
+{{- if .Values.agent.enabled }}
+{{- range $namespace := .Values.applications.claimNamespaces | default (list .Release.Namespace) }}
+{{- $models := dict "root" $ "name" "models" "namespace" $namespace }}
+{{- $volume := list $.Release.Namespace (include "fileswarm.name" $models) $namespace | join "." }}
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  name: {{ $volume }}
+  labels: {{- include "fileswarm.labels" $models | nindent 4 }}
+spec:
+  accessModes: [ReadOnlyMany]
+  capacity: {storage: 1Mi} # required, but no limit
+  persistentVolumeReclaimPolicy: Retain
+  claimRef: {namespace: {{ quote $namespace }}, name: {{ include "fileswarm.name" $models }}}
+  # On a new node, a pod waits until the agent has created this folder.
+  hostPath: {path: "{{ include "fileswarm.hostPath" $ }}/models", type: Directory}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {{- include "fileswarm.metadata" $models | nindent 2 }}
+spec:
+  accessModes: [ReadOnlyMany]
+  storageClassName: ""
+  volumeName: {{ $volume }}
+  resources:
+    requests: {storage: 1Mi}
+{{- end }}
+{{- end }}

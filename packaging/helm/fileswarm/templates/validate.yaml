@@ -1,0 +1,46 @@
+{{- /* Rules between values, for which the schema could give no useful message. This file renders nothing. */}}
+{{- if gt (len .Release.Name) 46 }}
+  {{- fail "the release's name is too long for the names of its Services: use at most 46 characters" }}
+{{- end }}
+
+{{- with .Values.tracker }}
+  {{- if and (gt (int .replicas) 1) (not .mongodb.existingSecret) }}
+    {{- fail "several trackers cannot share the embedded store: set tracker.mongodb.existingSecret, or tracker.replicas=1" }}
+  {{- end }}
+  {{- if not (or .persistence.enabled .mongodb.existingSecret) }}
+    {{- fail "the tracker would lose its store with its pod: enable tracker.persistence, or set tracker.mongodb.existingSecret" }}
+  {{- end }}
+{{- end }}
+
+{{- range $name, $values := pick .Values "tracker" "archive" }}
+  {{- if and $values.external.enabled (not $values.external.host) }}
+    {{- fail (printf "set %s.external.host to the name or address at which outside machines reach the Service" $name) }}
+  {{- end }}
+{{- end }}
+
+{{- $folders := list }}
+{{- range .Values.agent.subscriptions }}
+  {{- if has .folder $folders }}
+    {{- fail (printf "two of agent.subscriptions have the folder %q: give each its own" .folder) }}
+  {{- end }}
+  {{- $folders = append $folders .folder }}
+{{- end }}
+
+{{- with .Values.gateway }}
+  {{- if and .enabled (not .open) (not (.persistence).enabled) }}
+    {{- fail "the gateway would lose its token with its pod: enable gateway.persistence, or set gateway.open=true" }}
+  {{- end }}
+  {{- if and .enabled (gt (int .replicas) 1) (.persistence).enabled }}
+    {{- fail "several gateways cannot share a volume: disable gateway.persistence, or set gateway.replicas=1" }}
+  {{- end }}
+{{- end }}
+
+{{- if and .Values.mirror.enabled (not .Values.mirror.patterns) }}
+  {{- fail "the mirror would fetch nothing: set mirror.patterns, such as [hf://Qwen/*]" }}
+{{- end }}
+
+{{- with .Values.archive }}
+  {{- if and .enabled (not (or .bucket (.persistence).enabled)) }}
+    {{- fail "the archive would lose its versions with its pod: set archive.bucket, or enable archive.persistence" }}
+  {{- end }}
+{{- end }}

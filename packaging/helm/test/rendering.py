@@ -1,0 +1,157 @@
+"""Checks what the chart renders, without a cluster. .ci/chart runs this with helm and PyYAML."""
+
+import json
+import re
+import unittest
+
+import tomllib
+import yaml  # type: ignore[import-untyped]
+from cluster import Failure, Json, run
+from installation import CHART, EXAMPLES
+
+EVERYTHING = {
+    "agent": {"zones": ["a", "b"]},
+    "applications": {"claimNamespaces": ["one", "two"], "joinNamespaces": ["three"]},
+    "tracker": {"external": {"enabled": True, "host": "tracker.example"}},
+    "gateway": {"enabled": True},
+    "mirror": {"enabled": True, "patterns": ["hf://Qwen/*"]},
+    "archive": {
+        "enabled": True,
+        "bucket": "s3://models/fileswarm/",
+        "external": {"enabled": True, "type": "NodePort", "host": "archive.example", "port": 30700},
+    },
+    "metrics": {"podMonitor": {"enabled": True, "labels": {"release": "prometheus"}}},
+}
+
+
+class Rendered:
+    def __init__(self, **values: object) -> None:
+        text = run("helm", "template", "fs", str(CHART), "-n", "system", "-f", "-", stdin=json.dumps(values).encode())
+        self.objects: list[Json] = [each for each in yaml.safe_load_all(text) if each]
+
+    def all(self, *kinds: str) -> list[Json]:
+        return [each for each in self.objects if each["kind"] in kinds]
+
+    def one(self, name: str, *kinds: str) -> Json:
+        (found,) = (each for each in self.all(*kinds) if each["metadata"]["name"] == f"fs-{name}")
+        return found
+
+    def pod(self, name: str) -> Json:
+        return dict(self.one(name, "Deployment", "DaemonSet")["spec"]["template"]["spec"])
+
+    def config(self, name: str) -> Json:
+        return tomllib.loads(self.one(name, "ConfigMap")["data"]["config.toml"])
+
+
+class RenderingTest(unittest.TestCase):
+    chart = Rendered(**EVERYTHING)
+
+    def test_versions_match_the_project(self) -> None:
+        (version,) = re.findall(r"^    <version>(.*)<", (CHART.parents[2] / "pom.xml").read_text(), re.MULTILINE)
+        examples = "".join(file.read_text() for file in EXAMPLES.iterdir())
+        self.assertEqual(set(re.findall(r"fileswarm-peer:(.*)", examples)), {version})
+        self.assertEqual(self.chart.pod("tracker")["containers"][0]["image"], f"fileswarm-tracker:{version}")
+
+    def test_pods_are_confined_limited_and_probed(self) -> None:
+        confined = {"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True}
+        for name in "tracker", "agent", "publisher", "gateway", "mirror", "archive":
+            with self.subTest(name):
+                pod = self.chart.pod(name)
+                (container,) = pod["containers"]
+                self.assertFalse(pod["automountServiceAccountToken"])
+                self.assertTrue(pod["securityContext"]["runAsNonRoot"])
+                self.assertEqual(pod["securityContext"]["seccompProfile"], {"type": "RuntimeDefault"})
+                self.assertEqual(container["securityContext"], {**confined, "capabilities": {"drop": ["ALL"]}})
+                self.assertLess({"resources", "startupProbe", "livenessProbe", "readinessProbe"}, set(container))
+                self.assertEqual(any("hostPath" in volume for volume in pod["volumes"]), name == "agent")
+
+    def test_only_an_optional_init_container_is_root(self) -> None:
+        (chown,) = self.chart.pod("agent")["initContainers"]
+        self.assertEqual(chown["securityContext"]["capabilities"], {"drop": ["ALL"], "add": ["CHOWN"]})
+        self.assertNotIn("initContainers", Rendered(agent={"chownHostPath": False}).pod("agent"))
+
+    def test_nodes_and_applications_get_only_their_own_secrets(self) -> None:
+        items = self.chart.pod("agent")["volumes"][-1]["secret"]["items"]
+        self.assertEqual([item["key"] for item in items], ["tls.crt", "node-invitation"])
+        generated = self.chart.one("secrets", "Secret")["data"]
+        self.assertEqual(len(set(generated.values())), len(generated))
+        expected = {key: generated[key] for key in ("tls.crt", "application-invitation")}
+        self.assertEqual(self.chart.one("join", "Secret")["data"], expected)
+
+    def test_a_given_secret_makes_rendering_repeatable(self) -> None:
+        first, second = (Rendered(**EVERYTHING, existingSecret="mine") for _ in range(2))
+        self.assertEqual(first.objects, second.objects)
+        self.assertEqual(first.all("Secret"), [])
+        self.assertNotIn("fs-secrets", str(first.objects))
+
+    def test_the_store_and_the_secrets_outlive_the_release(self) -> None:
+        for kept in self.chart.one("secrets", "Secret"), self.chart.one("tracker", "PersistentVolumeClaim"):
+            self.assertEqual(kept["metadata"]["annotations"], {"helm.sh/resource-policy": "keep"})
+
+    def test_claims_expose_the_models_but_not_the_home(self) -> None:
+        folder = self.chart.pod("agent")["volumes"][0]["hostPath"]["path"]
+        volumes = [each["spec"] for each in self.chart.all("PersistentVolume")]
+        paths = {volume["claimRef"]["namespace"]: volume["hostPath"]["path"] for volume in volumes}
+        self.assertEqual(paths, {"one": f"{folder}/models", "two": f"{folder}/models"})
+
+    def test_zones_divide_the_nodes(self) -> None:
+        for name, operator, zones, sites in ("agent-b", "In", ["b"], ["b"]), ("agent", "NotIn", ["a", "b"], []):
+            pod = self.chart.pod(name)
+            required = pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
+            expression = {"key": "topology.kubernetes.io/zone", "operator": operator, "values": zones}
+            self.assertEqual(required["nodeSelectorTerms"], [{"matchExpressions": [expression]}])
+            variables = pod["containers"][0]["env"]
+            self.assertEqual([each["value"] for each in variables if each["name"] == "FILESWARM_SITE"], sites)
+
+    def test_a_subscription_becomes_toml_and_restarts_only_the_agents(self) -> None:
+        given = {"artifact": "a/b:c", "keep": 3, "attachable": False, "on-update": 'test "$A" && echo \\\n>x'}
+        before = Rendered(existingSecret="mine")
+        after = Rendered(existingSecret="mine", agent={"subscriptions": [{**given, "folder": "b"}]})
+        self.assertEqual(after.config("agent")["subscription"], [{**given, "into": "/data/models/b"}])
+        self.assertTrue(before.config("agent")["subscription"][0]["attachable"])
+        self.assertNotEqual(before.all("DaemonSet"), after.all("DaemonSet"))
+        self.assertEqual(before.all("Deployment"), after.all("Deployment"))
+
+    def test_trackers_on_mongodb_need_no_volume(self) -> None:
+        chart = Rendered(tracker={"replicas": 2, "mongodb": {"existingSecret": "db"}}, agent={"enabled": False})
+        self.assertEqual(chart.all("PersistentVolumeClaim", "PersistentVolume", "DaemonSet"), [])
+        self.assertEqual(chart.one("tracker", "Deployment")["spec"]["replicas"], 2)
+        self.assertEqual(chart.pod("tracker")["volumes"][-1]["projected"]["sources"][1]["secret"]["name"], "db")
+
+    def test_the_gateway_trusts_the_publisher_and_the_mirror(self) -> None:
+        self.assertEqual(self.chart.config("gateway")["gateway-trust"], ["team", "mirror"])
+
+    def test_external_addresses_are_advertised(self) -> None:
+        self.assertIn("--advertise=tracker.example:8420", self.chart.pod("tracker")["containers"][0]["args"])
+        config = self.chart.config("archive")
+        self.assertEqual((config["host"], config["tcp-port"]), ("archive.example", 30700))
+        self.assertEqual(self.chart.one("archive-external", "Service")["spec"]["ports"][0]["nodePort"], 30700)
+
+    def test_monitors_name_the_jobs_of_the_alert_rules(self) -> None:
+        rules = (CHART.parents[1] / "prometheus/alerts.yml").read_text()
+        endpoints = [each["spec"]["podMetricsEndpoints"][0] for each in self.chart.all("PodMonitor")]
+        jobs = {endpoint["relabelings"][0]["replacement"] for endpoint in endpoints}
+        self.assertEqual(jobs, set(re.findall(r'job="(.*?)"', rules)))
+
+    def test_bad_values_are_refused(self) -> None:
+        cases: dict[str, Json] = {
+            "tolerance": {"agent": {"tolerance": []}},
+            "hostPath": {"agent": {"hostPath": "/var"}},
+            "folder": {"agent": {"subscriptions": [{"artifact": "a/b", "folder": "../home"}]}},
+            "give each its own": {"agent": {"subscriptions": [{"artifact": f"a/{n}", "folder": "f"} for n in "bc"]}},
+            "cannot share the embedded store": {"tracker": {"replicas": 2}},
+            "would lose its store": {"tracker": {"persistence": {"enabled": False}}},
+            "tracker.external.host": {"tracker": {"external": {"enabled": True}}},
+            "would lose its token": {"gateway": {"enabled": True, "open": False}},
+            "gateway.trust": {"gateway": {"enabled": True}, "publisher": {"enabled": False}},
+            "mirror.patterns": {"mirror": {"enabled": True}},
+            "archive.bucket": {"archive": {"enabled": True}},
+            "needs a size": {"publisher": {"persistence": {"enabled": True}}},
+        }
+        for message, values in cases.items():
+            with self.subTest(message), self.assertRaisesRegex(Failure, message):
+                Rendered(**values)
+
+
+if __name__ == "__main__":
+    unittest.main()
