@@ -1,12 +1,14 @@
 """Checks what the chart renders, without a cluster. .ci/chart runs this with helm and PyYAML."""
 
 import json
+import os
 import re
 import unittest
 
 import tomllib
 import yaml  # type: ignore[import-untyped]
 from cluster import Failure, Json, run
+from fake_api import serving
 from installation import CHART, EXAMPLES
 
 EVERYTHING = {
@@ -25,8 +27,9 @@ EVERYTHING = {
 
 
 class Rendered:
-    def __init__(self, **values: object) -> None:
-        text = run("helm", "template", "fs", str(CHART), "-n", "system", "-f", "-", stdin=json.dumps(values).encode())
+    def __init__(self, *options: str, **values: object) -> None:
+        command = "helm", "template", "fs", str(CHART), "-n", "system", "-f", "-"
+        text = run(*command, *options, stdin=json.dumps(values).encode())
         self.objects: list[Json] = [each for each in yaml.safe_load_all(text) if each]
 
     def all(self, *kinds: str) -> list[Json]:
@@ -133,10 +136,27 @@ class RenderingTest(unittest.TestCase):
         jobs = {endpoint["relabelings"][0]["replacement"] for endpoint in endpoints}
         self.assertEqual(jobs, set(re.findall(r'job="(.*?)"', rules)))
 
+    def test_sizes_may_be_written_as_in_kubernetes(self) -> None:
+        chart = Rendered(gateway={"enabled": True, "cacheSize": "10Gi"}, tracker={"persistence": {"size": "1.5G"}})
+        self.assertEqual(chart.config("gateway")["gateway-cache-size"], "10Gi")
+        claim = chart.one("tracker", "PersistentVolumeClaim")
+        self.assertEqual(claim["spec"]["resources"]["requests"]["storage"], "1.5G")
+
+    def test_an_upgrade_cannot_change_the_host_path(self) -> None:
+        volume = self.chart.pod("agent")["volumes"][0]
+        with serving(*self.chart.objects) as url:
+            upgrade = ["--is-upgrade", "--dry-run=server", "--disable-openapi-validation"]
+            upgrade += [f"--kubeconfig={os.devnull}", f"--kube-apiserver={url}"]
+            self.assertEqual(Rendered(*upgrade).pod("agent")["volumes"][0], volume)
+            with self.assertRaisesRegex(Failure, f"set agent.hostPath={volume['hostPath']['path']},"):
+                Rendered(*upgrade, agent={"hostPath": "/mnt/other"})
+
     def test_bad_values_are_refused(self) -> None:
         cases: dict[str, Json] = {
             "tolerance": {"agent": {"tolerance": []}},
             "hostPath": {"agent": {"hostPath": "/var"}},
+            "limit-upp": {"agent": {"settings": {"limit-upp": 3}}},
+            "tracker/persistence/size": {"tracker": {"persistence": {"size": "2GB"}}},
             "folder": {"agent": {"subscriptions": [{"artifact": "a/b", "folder": "../home"}]}},
             "give each its own": {"agent": {"subscriptions": [{"artifact": f"a/{n}", "folder": "f"} for n in "bc"]}},
             "cannot share the embedded store": {"tracker": {"replicas": 2}},

@@ -26,6 +26,16 @@
   {{- $folders = append $folders .folder }}
 {{- end }}
 
+{{- if and .Release.IsUpgrade .Values.agent.enabled }}
+  {{- $installed := lookup "apps/v1" "DaemonSet" .Release.Namespace (include "fileswarm.name" (dict "root" . "name" "agent")) }}
+  {{- range dig "spec" "template" "spec" "volumes" list $installed }}
+    {{- if and (eq .name "data") (ne .hostPath.path (include "fileswarm.hostPath" $)) }}
+      {{- $problem := "agent.hostPath cannot change in an upgrade, because the applications' claims are bound to it" }}
+      {{- fail (printf "%s: set agent.hostPath=%s, or uninstall the release first" $problem .hostPath.path) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- with .Values.gateway }}
   {{- if and .enabled (not .open) (not (.persistence).enabled) }}
     {{- fail "the gateway would lose its token with its pod: enable gateway.persistence, or set gateway.open=true" }}
