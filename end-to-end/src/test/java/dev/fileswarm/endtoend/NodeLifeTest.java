@@ -103,11 +103,25 @@ class NodeLifeTest {
         }
     }
 
+    @Test
+    void a_first_push_asks_for_no_backup_of_a_derived_key() throws Exception {
+        try (MountedCluster cluster = new MountedCluster(folder)) {
+            Fileswarm publisher = podWithKey(cluster, "publisher");
+            publisher.start("peer", "team").await("is online");
+
+            assertThat(publisher.run("push", cluster.model("one")).expect(0).err())
+                    .doesNotContain("back up");
+        }
+    }
+
     private static Running startMirror(MountedCluster cluster, String home) {
+        return podWithKey(cluster, home).start("peer", "mirror");
+    }
+
+    private static Fileswarm podWithKey(MountedCluster cluster, String home) {
         return cluster.pod(home)
                 .with("FILESWARM_JOIN_SECRET_FILE", cluster.file("lasting"))
-                .with("FILESWARM_KEY_SECRET_FILE", cluster.file("key"))
-                .start("peer", "mirror");
+                .with("FILESWARM_KEY_SECRET_FILE", cluster.file("key"));
     }
 
     private void configure(String metricsPort) throws IOException {

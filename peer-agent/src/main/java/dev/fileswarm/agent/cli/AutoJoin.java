@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.account.JoinThen;
 import dev.fileswarm.agent.cli.command.agent.AgentCommand;
@@ -55,7 +56,7 @@ final class AutoJoin {
                 || EXEMPT.contains(command.commandSpec().name())) return ExitStatus.OK.code();
         String link;
         try (Invocation invocation = new Invocation(surroundings, options)) {
-            if (environment.hasKey()) environment.provideKey(invocation.home());
+            if (environment.derivesKey()) environment.provideKey(invocation.home());
             if (!mustJoin(invocation, environment.pinnedAddress())) return ExitStatus.OK.code();
             link = environment.link();
             invocation.output().note("joining by the link in " + JoinEnvironment.LINK);

@@ -123,7 +123,8 @@ final class RolloutFailures {
 
     static Advice stuckAdvice(RolloutSnapshot snapshot) {
         return Advice.of(RolloutSnapshot.names(snapshot.stuck())
-                        + " went offline while switching or as a canary; to go on without waiting: ")
+                        + " went offline while switching or as a canary, and the rollout waits;"
+                        + " only if a machine will not return, go on without it: ")
                 .command("rollout retry " + snapshot.argument());
     }
 

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
@@ -199,6 +200,7 @@ public final class PushCommand extends Command {
 
     private void noteOwnerKey(ArtifactVersion first) {
         if (!member().requireName().equals(new PeerName(first.owner()))) return;
+        if (new JoinEnvironment(surroundings()).derivesKey()) return;
         output().note(Advice.of("back up " + home().keyFile() + ": it owns " + first.owner() + "/" + first.name()
                         + " and cannot be replaced; to restore it on a new machine: ")
                 .command("join 'LINK' --name " + first.owner() + " --key FILE"));

@@ -90,6 +90,35 @@ class RolloutDisplayTest {
                 .doesNotContain("\u001b");
     }
 
+    @Test
+    void a_retry_is_advised_only_for_a_machine_that_will_not_return() {
+        Output output =
+                Output.of(new CommandLineRunner(Path.of("")).surroundings(out, err), new GlobalOptions(), () -> 0);
+        Subscriber canary = new Subscriber(
+                new PeerName("ben"),
+                "offline",
+                false,
+                true,
+                true,
+                true,
+                null,
+                0L,
+                0L,
+                0L,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
+
+        new RolloutDisplay(output, false).update(new RolloutSnapshot(ROLLOUT, List.of(canary)));
+
+        assertThat(err.toString(UTF_8))
+                .containsSubsequence("ben went offline", "the rollout waits", "will not return", "rollout retry");
+    }
+
     private Subscriber downloading(String name, long bytesPerSecond) {
         return downloading(name, bytesPerSecond, null);
     }

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.cli;
+package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -22,20 +22,20 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads from the environment, and from the files that it names, how this machine joins. No error quotes a file's content. */
 @NullMarked
-record JoinEnvironment(Surroundings surroundings) {
-    static final String LINK = "FILESWARM_JOIN_LINK";
+public record JoinEnvironment(Surroundings surroundings) {
+    public static final String LINK = "FILESWARM_JOIN_LINK";
 
     private static final String CERTIFICATE_FILE = "FILESWARM_JOIN_CERTIFICATE_FILE";
     private static final String SECRET_FILE = "FILESWARM_JOIN_SECRET_FILE";
     private static final String KEY_SECRET_FILE = "FILESWARM_KEY_SECRET_FILE";
     private static final int MAX_FILE_BYTES = 64 * 1_024;
 
-    boolean hasLink() {
+    public boolean hasLink() {
         return isSet(LINK);
     }
 
     /** The join link, with the fingerprint and the secret of the files. */
-    String link() {
+    public String link() {
         if (!isSet(CERTIFICATE_FILE) && !isSet(SECRET_FILE)) return variable(LINK);
         JoinLink given = parseLink();
         String secret = isSet(SECRET_FILE) ? JoinLink.secretFrom(secret(SECRET_FILE)) : given.secret();
@@ -43,7 +43,7 @@ record JoinEnvironment(Surroundings surroundings) {
     }
 
     /** The link's address with the key of the certificate file; empty without such a file. */
-    Optional<TrackerAddress> pinnedAddress() {
+    public Optional<TrackerAddress> pinnedAddress() {
         if (!isSet(CERTIFICATE_FILE)) return Optional.empty();
         TrackerAddress address = parseLink().address();
         if (!address.secure())
@@ -60,12 +60,13 @@ record JoinEnvironment(Surroundings surroundings) {
         }
     }
 
-    boolean hasKey() {
-        return isSet(KEY_SECRET_FILE);
+    /** Whether a home gets its key from the key secret, which applies only together with a link. */
+    public boolean derivesKey() {
+        return hasLink() && isSet(KEY_SECRET_FILE);
     }
 
     /** Gives a new home the key of the key secret. Another key is never replaced. */
-    void provideKey(Home home) throws IOException {
+    public void provideKey(Home home) throws IOException {
 
         PeerIdentity identity = PeerIdentity.derivedFrom(secret(KEY_SECRET_FILE));
         PrivateFiles.createFolder(home.folder());
