@@ -190,7 +190,7 @@ final class Follower extends FolderWorker {
         if (goal.isCanary() && !status.showAndAwaitReport(goal, complete(goal, State.STAGED, null))) return;
         if (goal.isCanary() && !status.takeTurn(goal)) return;
         SubscribedFolder.requireUsable(path, artifact); // the download may have taken hours
-        if (!hooks.isEmpty()) status.show(goal, complete(goal, State.STAGED, "the hook is running"));
+        if (!hooks.isEmpty()) status.show(goal, complete(goal, State.STAGED, FollowerStatus.HOOK_IS_RUNNING));
         activation.activate(version.number(), goal);
         failure = folder.state().failure();
     }

@@ -45,6 +45,8 @@ final class FollowerStatus {
         WITHDRAWN
     }
 
+    static final String HOOK_IS_RUNNING = "the hook is running";
+
     private final Runnable onChange;
 
     @GuardedBy("this")
@@ -91,9 +93,9 @@ final class FollowerStatus {
     @GuardedBy("this")
     private @Nullable String restoring;
 
-    /** The version whose hook is running; null for none. */
+    /** The switch whose hook is running; null for none. */
     @GuardedBy("this")
-    private @Nullable Long hookVersion;
+    private FolderRecord.@Nullable Switch hookSwitch;
 
     @GuardedBy("this")
     private @Nullable Long readyVersion;
@@ -122,6 +124,7 @@ final class FollowerStatus {
         refused = null;
         if (next == null || goal == null || !next.isSameTry(goal)) {
             // In batches the tracker names the hook. It would take a reason to mean that the hook's place is free.
+            Long hookVersion = hookSwitch == null ? null : hookSwitch.to();
             boolean namesHook = hookVersion != null && next != null && !next.isInBatches();
             progress =
                     SubscriberProgress.waiting(namesHook ? "the hook of v" + hookVersion + " is still running" : null);
@@ -160,8 +163,23 @@ final class FollowerStatus {
         step = next;
     }
 
-    synchronized void showHook(@Nullable Long version) {
-        hookVersion = version;
+    synchronized void showHook(FolderRecord.@Nullable Switch change) {
+        hookSwitch = change;
+        if (!shownProgress().equals(progress)) onChange.run();
+    }
+
+    /** After a restart, the goal's hook runs before the follower takes up that goal. It is shown as before the restart. */
+    @GuardedBy("this")
+    private SubscriberProgress shownProgress() {
+        if (goal == null || hookSwitch == null || progress.state() != SubscriberProgress.State.WAITING) return progress;
+        boolean isHookOfGoal = !hookSwitch.isRevert()
+                && hookSwitch.counter() == goal.counter()
+                && hookSwitch.attempt() == goal.attempt()
+                && Objects.equals(hookSwitch.to(), goal.version().number());
+        long size = goal.version().size();
+        return isHookOfGoal
+                ? new SubscriberProgress(SubscriberProgress.State.STAGED, size, size, 0, 0, HOOK_IS_RUNNING)
+                : progress;
     }
 
     synchronized void showReady(Goal pursued, @Nullable Long lastGood) {
@@ -319,12 +337,12 @@ final class FollowerStatus {
     synchronized Snapshot snapshot() {
         boolean staysOnLastGood = goal != null
                 && refused == null
-                && hookVersion == null
+                && hookSwitch == null
                 && (!goal.maySwitch() || progress.state() == SubscriberProgress.State.FAILED);
         return new Snapshot(
                 goal,
                 refused,
-                refused == null ? progress.withStep(step) : SubscriberProgress.failed(refusal),
+                refused == null ? shownProgress().withStep(step) : SubscriberProgress.failed(refusal),
                 leftovers,
                 importedBytes,
                 staysOnLastGood ? readyVersion : null,

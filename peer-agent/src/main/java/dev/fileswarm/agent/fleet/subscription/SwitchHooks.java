@@ -37,7 +37,7 @@ final class SwitchHooks {
     Optional<String> run(SubscribedFolder folder, FolderRecord.Switch change) throws InterruptedException {
         Long version = change.to();
         if (version == null || isEmpty()) return Optional.empty();
-        status.showHook(version);
+        status.showHook(change);
         try {
             Optional<String> own = runOwn(folder, change, version);
             if (own.isPresent() && !change.isRevert()) return own;

@@ -127,6 +127,7 @@ class AttachedConsumersTest extends SubscriberFixture {
         assertThat(withoutHook("job").current()).isEqualTo("one");
 
         agents.agent("ben").goOn();
+        assertThat(await(State.STAGED, 2).progress().reason()).isEqualTo("the hook is running");
         Files.delete(hold);
         await(State.LIVE, 2);
         assertThat(web.runs()).containsExactly("v2 v1");
@@ -180,6 +181,25 @@ class AttachedConsumersTest extends SubscriberFixture {
         tracker.assign(APP, "released", 1, true);
         await(State.LIVE, 2);
         assertThat(web.current()).isEqualTo("two");
+    }
+
+    @Test
+    void a_consumer_says_that_it_has_reconnected() throws Exception {
+        goLive();
+        TestConsumer job = withoutHook("job");
+        agents.stop("ben");
+        job.awaitLine("not connected to the agent");
+
+        agents.agent("ben").goOn();
+        job.awaitLine("reconnected");
+    }
+
+    @Test
+    void a_missing_folder_is_reported_with_its_attachable_siblings() throws Exception {
+        goLive();
+
+        start(into.resolveSibling("misspelled"), "job", null)
+                .awaitLine("does not exist yet (attachable: " + into + ")");
     }
 
     @Test

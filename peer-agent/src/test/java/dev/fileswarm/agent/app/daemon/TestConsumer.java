@@ -69,6 +69,11 @@ final class TestConsumer implements Attacher.Listener, AutoCloseable {
     }
 
     @Override
+    public void reconnected(Path folder) {
+        lines.add("reconnected");
+    }
+
+    @Override
     public void warn(String problem) {
         lines.add(problem);
     }

@@ -151,6 +151,11 @@ public final class AttachCommand extends Command {
         }
 
         @Override
+        public void reconnected(Path subscribed) {
+            output().note("reconnected to the agent of " + subscribed);
+        }
+
+        @Override
         public void warn(String problem) {
             output().warn(problem);
         }

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ final class AgentConnection implements AutoCloseable {
 
     private final AttachPoint point;
     private final Supplier<Message.Hello> hello;
-    private final Consumer<String> warnings;
+    private final Attacher.Listener listener;
     private final ChangeSignal requests = new ChangeSignal();
     private final Thread thread = Thread.ofVirtual().name("agent connection").unstarted(this::run);
 
@@ -35,10 +34,15 @@ final class AgentConnection implements AutoCloseable {
 
     private volatile boolean isClosed;
 
-    AgentConnection(AttachPoint point, Supplier<Message.Hello> hello, Consumer<String> warnings) {
+    // Used by the connection's thread only.
+
+    private String lastWarning = "";
+    private boolean announcesReconnection;
+
+    AgentConnection(AttachPoint point, Supplier<Message.Hello> hello, Attacher.Listener listener) {
         this.point = point;
         this.hello = hello;
-        this.warnings = warnings;
+        this.listener = listener;
     }
 
     void start() {
@@ -46,13 +50,9 @@ final class AgentConnection implements AutoCloseable {
     }
 
     private void run() {
-        String lastWarning = "";
         try {
             while (!isClosed) {
-                String warning = converse();
-                if (!isClosed && !warning.isEmpty() && !warning.equals(lastWarning))
-                    warnings.accept(warning + "; keeping this version, and retrying");
-                lastWarning = warning;
+                converse();
                 Thread.sleep(RETRY_INTERVAL);
             }
         } catch (InterruptedException e) {
@@ -60,11 +60,13 @@ final class AgentConnection implements AutoCloseable {
         }
     }
 
-    /** Serves one connection, and returns what to tell the user about its end. */
-    private String converse() {
+    /** Serves one connection. */
+    private void converse() {
         try (MessageChannel opened = point.connect()) {
             opened.send(hello.get());
             set(opened, null);
+            if (announcesReconnection) listener.reconnected(point.folder());
+            announcesReconnection = false;
             while (true) {
                 switch (opened.read()) {
                     case Message.Request next -> set(opened, next);
@@ -73,12 +75,21 @@ final class AgentConnection implements AutoCloseable {
                 }
             }
         } catch (EOFException e) {
-            return "";
+            lastWarning = "";
         } catch (IOException e) {
-            return "not connected to the agent of " + point.folder() + " (" + e.getMessage() + ")";
+            warnOnce(e);
         } finally {
             set(null, null);
         }
+    }
+
+    private void warnOnce(IOException cause) {
+        String warning = "not connected to the agent of " + point.folder() + " (" + cause.getMessage() + ")";
+        if (isClosed || warning.equals(lastWarning)) return;
+        listener.warn(warning + "; keeping this version, and retrying");
+        lastWarning = warning;
+        // An agent that refuses this consumer still accepts its connections.
+        announcesReconnection = !(cause instanceof ProtocolException);
     }
 
     private synchronized void set(@Nullable MessageChannel newChannel, Message.@Nullable Request newRequest) {

@@ -34,6 +34,8 @@ public final class Attacher implements AutoCloseable {
         /** The link has its first version, or a hook has succeeded. */
         void attached(Reference tag, long version);
 
+        void reconnected(Path folder);
+
         void warn(String problem);
     }
 
@@ -59,8 +61,8 @@ public final class Attacher implements AutoCloseable {
         this.link = new ConsumerLink(point, options.link());
         this.locks = new VersionLocks(point);
         long timeoutSeconds = options.onUpdate() == null ? 0 : options.hookTimeoutSeconds();
-        this.agent = new AgentConnection(
-                point, () -> new Message.Hello(options.name(), settled, timeoutSeconds), listener::warn);
+        this.agent =
+                new AgentConnection(point, () -> new Message.Hello(options.name(), settled, timeoutSeconds), listener);
     }
 
     /** Runs until the thread is interrupted. */

@@ -1,17 +1,22 @@
 package dev.fileswarm.agent.fleet.attach.client;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells a folder that is not ready yet from one that will never be. */
 final class FolderCheck {
+    private static final int MAX_NAMED = 5;
+
     private FolderCheck() {}
 
     /** Returns what a consumer without a version is waiting for. Fails if waiting would not help. */
@@ -25,7 +30,7 @@ final class FolderCheck {
                     ErrorCode.NOT_ATTACHABLE,
                     folder + " is not attachable",
                     "add --attachable to its subscription, or attachable = true in the agent's settings");
-        if (!Files.exists(folder)) return folder + ", which does not exist yet";
+        if (!Files.exists(folder)) return folder + ", which does not exist yet" + attachableSiblings(folder);
         try (Stream<Path> children = Files.list(folder)) {
             Optional<Path> artifact = children.filter(FolderCheck::hasCurrent).findFirst();
             if (artifact.isPresent())
@@ -35,6 +40,21 @@ final class FolderCheck {
                         "attach to a subfolder, such as " + artifact.get());
         }
         return "an attachable subscription in " + folder;
+    }
+
+    /** A hint for a misspelled folder; empty if there is none. */
+    private static String attachableSiblings(Path folder) {
+        try (Stream<Path> siblings = Files.list(folder.resolveSibling(""))) {
+            List<String> names = siblings.filter(sibling -> new AttachPoint(sibling).hasSocket())
+                    .map(Path::toString)
+                    .sorted()
+                    .toList();
+            return names.isEmpty()
+                    ? ""
+                    : " (attachable: " + Count.listed(names.stream(), names.size(), MAX_NAMED) + ")";
+        } catch (IOException | UncheckedIOException e) {
+            return ""; // the parent may be missing too, or unreadable
+        }
     }
 
     private static boolean hasCurrent(Path folder) {
