@@ -15,8 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 public enum LauncherWord {
     TRACKER(
             "Run a tracker, which machines use to find each other",
-            "--advertise --agent-archives --allowed-hosts --bind --certificate --data --help --insecure-http --limits --management-bind"
-                    + " --management-port --mongodb --mongodb-file --open --port --private-key --trusted-proxies --version",
+            "--advertise --agent-archives --allowed-hosts --bind --certificate --data --help --insecure-http --invitation-file --limits"
+                    + " --management-bind --management-port --mongodb --mongodb-file --open --operator-token-file --port"
+                    + " --private-key --trusted-proxies --version",
             "fileswarm tracker",
             "fileswarm tracker --bind 0.0.0.0",
             "fileswarm tracker --help"),
