@@ -11,7 +11,7 @@ FROM ${BUILD_IMAGE} AS build
 ARG MAVEN_OPTIONS=""
 WORKDIR /src
 COPY . .
-RUN mkdir .mvn /out /out/full /out/agent && mkdir -m 711 /out/data && \
+RUN mkdir .mvn /out /out/full /out/agent && \
     for option in ${MAVEN_OPTIONS}; do echo "$option"; done >.mvn/maven.config && \
     ./fileswarm package full agent && \
     tar -xzf dist/fileswarm-[0-9]*.tar.gz --strip-components=1 -C /out/full && \
@@ -23,7 +23,7 @@ RUN command -v curl || ! command -v apt-get || \
     { apt-get update && apt-get install -y --no-install-recommends curl ca-certificates && rm -rf /var/lib/apt/lists/*; }
 ENV FILESWARM_NO_TRAIN=1 FILESWARM_HOME=/data PATH=/opt/fileswarm/bin:$PATH
 # Any UID can enter /data, the working folder. The keys in it have modes of their own.
-COPY --from=build --chown=10001:10001 /out/data /data
+RUN install -d -m 711 -o 10001 -g 10001 /data
 COPY docker/health /opt/fileswarm/health
 USER 10001:10001
 WORKDIR /data
