@@ -15242,7 +15242,7 @@ components:
         batchSize:
           type: integer
           format: int32
-          description: What `batch` amounts to with the subscribers that are online.
+          description: '`batch` as a number. A percentage refers to the online subscribers.'
         canary:
           type: string
           description: "How many subscribers switch first: N or P%."
@@ -15277,7 +15277,8 @@ components:
             \ the batch, or after switching as a canary."
         lostPeers:
           type: array
-          description: "Their names in lower case, as far as they are known."
+          description: "The names of the lost subscribers, in lower case. The list\
+            \ may be incomplete."
           items:
             type: string
         name:
@@ -15285,14 +15286,14 @@ components:
           example: model
         noEligibleCanary:
           type: boolean
-          description: True while it waits because no hook would judge the version
-            on any possible canary. A promotion goes on without one.
+          description: True while the rollout waits because no possible canary has
+            a hook. Promoting the rollout then skips the canaries.
         owner:
           type: string
           example: ann
         pause:
           type: boolean
-          description: Whether it waits for a promotion after the canaries.
+          description: Whether the rollout waits for a promotion after the canaries.
         pending:
           type: integer
           format: int32
@@ -15309,8 +15310,8 @@ components:
         previous:
           type: integer
           format: int64
-          description: "The last good version, as the move signs it. A halt falls\
-            \ back to it."
+          description: "The last good version, from the signed move. A halted tag\
+            \ resolves to it."
         recovering:
           type: boolean
           description: "True if `completeCopies` is 0, but holders may be reconnecting\
@@ -15330,8 +15331,9 @@ components:
           format: date-time
         status:
           type: string
-          description: "`failed` if halted or any subscriber has failed; else `complete`\
-            \ if released, one is live and none is pending."
+          description: "`failed` if the rollout has halted or a subscriber has failed.\
+            \ Otherwise `complete` if it is released, a subscriber is live and `pending`\
+            \ is 0."
           enum:
           - running
           - complete
@@ -15347,14 +15349,15 @@ components:
         switching:
           type: integer
           format: int32
-          description: "Subscribers whose turn has come, and that have no outcome\
-            \ yet."
+          description: "Subscribers whose turn has come, as canaries or in a batch,\
+            \ and that are not yet live or failed."
         tag:
           type: string
           example: latest
         together:
           type: boolean
-          description: Whether all stage the version before any switches.
+          description: Whether all online subscribers stage the version before any
+            of them switches.
         version:
           type: integer
           format: int64

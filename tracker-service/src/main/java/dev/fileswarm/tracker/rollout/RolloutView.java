@@ -34,7 +34,7 @@ public record RolloutView(
         @Schema(requiredMode = REQUIRED, description = "Whether the move is a rollback with a strategy.")
         boolean rollback,
 
-        @Schema(description = "The last good version, as the move signs it. A halt falls back to it.") @Nullable
+        @Schema(description = "The last good version, from the signed move. A halted tag resolves to it.") @Nullable
         Long previous,
 
         @Schema(description = "How many subscribers switch first: N or P%.", example = "10%") @Nullable
@@ -43,16 +43,18 @@ public record RolloutView(
         @Schema(description = "The group whose subscribers switch first. It overrides `canary`.") @Nullable
         String canaryGroup,
 
-        @Schema(requiredMode = REQUIRED, description = "Whether it waits for a promotion after the canaries.")
+        @Schema(requiredMode = REQUIRED, description = "Whether the rollout waits for a promotion after the canaries.")
         boolean pause,
 
         @Schema(description = "How many subscribers may be switching at once: N or P%.") @Nullable
         String batch,
 
-        @Schema(description = "What `batch` amounts to with the subscribers that are online.") @Nullable
+        @Schema(description = "`batch` as a number. A percentage refers to the online subscribers.") @Nullable
         Integer batchSize,
 
-        @Schema(requiredMode = REQUIRED, description = "Whether all stage the version before any switches.")
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "Whether all online subscribers stage the version before any of them switches.")
         boolean together,
 
         @Schema(requiredMode = REQUIRED) Phase phase,
@@ -62,7 +64,7 @@ public record RolloutView(
 
         @Schema(
                 description =
-                        "True while it waits because no hook would judge the version on any possible canary. A promotion goes on without one.")
+                        "True while the rollout waits because no possible canary has a hook. Promoting the rollout then skips the canaries.")
         @Nullable
         Boolean noEligibleCanary,
 
@@ -84,7 +86,10 @@ public record RolloutView(
         @Schema(requiredMode = REQUIRED) int subscribers,
         @Schema(requiredMode = REQUIRED) Counts counts,
 
-        @Schema(requiredMode = REQUIRED, description = "Subscribers whose turn has come, and that have no outcome yet.")
+        @Schema(
+                requiredMode = REQUIRED,
+                description =
+                        "Subscribers whose turn has come, as canaries or in a batch, and that are not yet live or failed.")
         int switching,
 
         @Schema(
@@ -98,7 +103,7 @@ public record RolloutView(
                         "Subscribers that left the rollout while they had a place in the batch, or after switching as a canary.")
         int lost,
 
-        @Schema(description = "Their names in lower case, as far as they are known.")
+        @Schema(description = "The names of the lost subscribers, in lower case. The list may be incomplete.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> lostPeers,
 
@@ -108,7 +113,7 @@ public record RolloutView(
         @Schema(
                 requiredMode = REQUIRED,
                 description =
-                        "`failed` if halted or any subscriber has failed; else `complete` if released, one is live and none is pending.")
+                        "`failed` if the rollout has halted or a subscriber has failed. Otherwise `complete` if it is released, a subscriber is live and `pending` is 0.")
         Status status) {
 
     @Schema(name = "SubscriberCounts", description = "The number of subscribers in each state.")

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/** Decides when a long task gets a line of progress in a log. Not thread-safe. */
+/** Limits how often progress is printed when stderr is not a terminal. A short task prints none. Not thread-safe. */
 @NullMarked
 final class ProgressLog {
     private static final Duration FIRST_LINE_AFTER = Duration.ofSeconds(10);
@@ -18,7 +18,10 @@ final class ProgressLog {
         this.nanos = nanos;
     }
 
-    /** Starts a task if none is under way. Returns whether a line is due, and if so schedules the next. */
+    /**
+     * Returns whether the caller should print a progress line now. The first call, and the first after {@link #endTask}, starts the
+     * timer for a new task.
+     */
     boolean tick() {
         long nowNanos = nanos.getAsLong();
         if (!isInTask) dueNanos = nowNanos + FIRST_LINE_AFTER.toNanos();

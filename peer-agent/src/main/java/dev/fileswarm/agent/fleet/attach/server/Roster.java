@@ -17,26 +17,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * The consumers of one folder, and the version that each is asked to use. Thread-safe, and never blocks.
  *
- * <p>Between {@link #begin} and {@link #settle}, the consumers with hooks decide a switch. Those that arrive meanwhile are asked
- * in a second round, once the others have succeeded. At other times, a consumer is asked for the live version when it connects.
+ * <p>Between {@link #begin} and {@link #settle}, the consumers with hooks decide a switch. A consumer that connects meanwhile
+ * is asked in a second round, once the others have succeeded. Outside a switch, it is asked to use the live version.
  */
 public final class Roster {
     static final int MAX_CONSUMERS = 128;
 
-    /** How long consumers that started while the agent was down get to connect. */
+    /** How long a starting agent waits for consumers that were launched while it was down. */
     static final Duration ARRIVAL_TIME = Duration.ofSeconds(2);
 
-    /** What a switch does about a disconnected consumer. */
+    /** The kinds of switch, which differ in how they treat a disconnected consumer. */
     public enum Kind {
-        /** Waits for it, and then goes on without it. */
+        /** Continues without the consumer if it does not reconnect in time. */
         UPDATE,
-        /** Waits for it, and then fails: it may have died in its hook while the agent was down. */
+        /** Fails if the consumer does not reconnect in time, since its hook may have killed it while the agent was down. */
         RESUMED_UPDATE,
-        /** Does not wait. */
+        /** Does not wait for the consumer. */
         REVERT
     }
 
-    /** Why the consumers are not all at a version: a hook has failed, or has yet to end. */
+    /** Why a consumer is not at the live version: its hook has failed or has not finished. */
     public record Obstacle(String reason, boolean isFailure) {}
 
     private static final class Switch {
@@ -62,11 +62,11 @@ public final class Roster {
     @GuardedBy("this")
     private final List<AttachedConsumer> consumers = new ArrayList<>();
 
-    /** The last consumer that failed and left. It is shown until the next try. */
+    /** The last consumer that failed and left. {@link #attachments} lists it until the next update or retry. */
     @GuardedBy("this")
     private @Nullable Attachment departed;
 
-    /** False until it is known whether an earlier agent has left a switch to resume. */
+    /** Whether {@link #settle} has been called. Before that, a switch from the agent's previous run may still be resumed. */
     @GuardedBy("this")
     private boolean hasSettled;
 
@@ -81,10 +81,10 @@ public final class Roster {
     private long arrivalEndNanos;
 
     /**
-     * Starts empty.
+     * Creates a roster without consumers.
      *
-     * @param maxTimeoutSeconds limits the timeouts that consumers state
-     * @param onUse hears of the versions that consumers use
+     * @param maxTimeoutSeconds the upper limit for a consumer's hook timeout
+     * @param onUse is called with a consumer's version whenever that consumer connects or answers
      */
     public Roster(Clock clock, long maxTimeoutSeconds, LongConsumer onUse) {
         this.clock = clock;
@@ -93,14 +93,14 @@ public final class Roster {
         this.arrivalEndNanos = clock.nanos();
     }
 
-    /** Expects the consumers of an earlier agent, and any that have started since. */
+    /** Starts the {@link #ARRIVAL_TIME}. An empty roster also adds the consumers of the agent's previous run, as disconnected. */
     public synchronized void expect(List<Attachment> earlier) {
         arrivalEndNanos = clock.nanos() + ARRIVAL_TIME.toNanos();
         if (!consumers.isEmpty()) return;
         for (Attachment known : earlier) consumers.add(new AttachedConsumer(known, clock.nanos()));
     }
 
-    /** Names may repeat, so a newcomer never displaces a connected consumer. The outbox must not block. */
+    /** Adds or reconnects a consumer. Names are not unique, so a connected consumer is never replaced. The outbox must not block. */
     synchronized AttachedConsumer connect(Message.Hello hello, Consumer<Message> outbox) throws ProtocolException {
         AttachedConsumer consumer = findOrAdd(hello);
         consumer.connect(hello, maxTimeoutSeconds, outbox);
@@ -134,7 +134,7 @@ public final class Roster {
         advance();
     }
 
-    /** Applies the timeouts. */
+    /** Fails overdue hooks, and removes the consumers that have not reconnected in time. */
     synchronized void tick() {
         if (change == null && !hasSettled) return;
         for (AttachedConsumer consumer : hooked()) {
@@ -170,7 +170,7 @@ public final class Roster {
         advance();
     }
 
-    /** Ends the switch, if there is one, at a version or at none. */
+    /** Ends any running switch, and sets the live version. Null means that no version is live. */
     public synchronized void settle(@Nullable Long version) {
         change = null;
         live = version;
@@ -178,7 +178,7 @@ public final class Roster {
         advance();
     }
 
-    /** Forgets failures, and asks again those that could not reach the live version. */
+    /** Clears the failures, and asks each failed consumer again to use the live version. */
     public synchronized void retry() {
         departed = null;
         for (AttachedConsumer consumer : hooked()) {
@@ -223,12 +223,12 @@ public final class Roster {
         }
     }
 
-    /** An update is decided by its first failure, and a revert only by its last answer. */
+    /** Whether the switch awaits no more answers. An update stops waiting at its first failure; a revert does not. */
     public synchronized boolean isDecided() {
         return change == null || change.awaited.isEmpty();
     }
 
-    /** Whether a hook has succeeded in the current switch. An update whose consumers have all left is decided without one. */
+    /** Whether a hook has succeeded in the current switch. If all consumers leave first, it is decided but not accepted. */
     public synchronized boolean isAccepted() {
         return change != null && change.isAccepted;
     }
@@ -238,7 +238,7 @@ public final class Roster {
         return Optional.ofNullable(change).map(running -> running.failure);
     }
 
-    /** What keeps a consumer that missed the switch from the live version. */
+    /** Why some consumer with a hook is not at the live version. Empty if all are, or if no version is live. */
     public synchronized Optional<Obstacle> obstacle() {
         if (live == null) return Optional.empty();
         long wanted = live;
@@ -250,7 +250,7 @@ public final class Roster {
                 .map(consumer -> new Obstacle("waiting for the hook of " + consumer.name(), /* isFailure= */ false));
     }
 
-    /** Whether every consumer with a hook has connected, or has had the time to. */
+    /** Whether the {@link #ARRIVAL_TIME} has passed and every known consumer is connected. */
     public synchronized boolean isComplete() {
         return clock.nanos() - arrivalEndNanos >= 0 && consumers.stream().allMatch(AttachedConsumer::isConnected);
     }
@@ -259,7 +259,7 @@ public final class Roster {
         return !hooked().isEmpty();
     }
 
-    /** Includes those that are expected to reconnect. */
+    /** Lists the consumers, including those that may reconnect and the last one that failed and left. */
     public synchronized List<Attachment> attachments() {
         return Stream.concat(consumers.stream().map(AttachedConsumer::toAttachment), Stream.ofNullable(departed))
                 .toList();
