@@ -76,8 +76,11 @@ has_all_caches() {
 # Creates the user's caches unless they are current. Waits for a training that is already running.
 train_caches() {
     if has_all_caches; then return; fi
-    [ -f "$tracker_jar" ] || die "training needs the tracker, and this installation has only the agent." \
-        "Its own caches work again if you unpack the archive anew, keeping file times."
+    if [ ! -f "$tracker_jar" ]; then
+        advice="Install the full package to train caches."
+        if [ -d "$lib/cache" ]; then advice="Its own caches work again if you unpack the archive anew, keeping file times."; fi
+        die "training needs the tracker, and this installation has only the agent. $advice"
+    fi
     locate_user_caches || die "there is no folder for the caches: set HOME or FILESWARM_CACHE_DIR"
     mkdir -p "$cache_folder" || die "cannot create $cache_folder: set FILESWARM_CACHE_DIR to a writable folder"
     lock_training

@@ -104,7 +104,8 @@ exec_java() {
 machine_options() {
     # Without SHA instructions, vectors hash several blocks at once. AVX-512 does so three times as fast as AVX2,
     # but Java leaves it unused on the first processors that had it.
-    case "$(grep -s -m 1 '^flags' /proc/cpuinfo) " in
+    case "$(grep -hs -m 1 -e '^OS_ARCH=' -e '^flags' "$java_home/release" /proc/cpuinfo) " in
+        'OS_ARCH="aarch64"'*) ;; # under emulation, the flags are those of the host
         *" sha_ni "*) ;;
         *" avx512vl "*) echo -Dfileswarm.hash.vectors=true -XX:UseAVX=3 ;;
         *" avx2 "*) echo -Dfileswarm.hash.vectors=true ;;

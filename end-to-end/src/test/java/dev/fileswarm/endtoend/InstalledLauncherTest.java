@@ -161,6 +161,32 @@ class InstalledLauncherTest {
     }
 
     @Test
+    void an_emulated_arm64_runtime_gets_no_options_for_the_processor_of_its_host() throws Exception {
+        write(home.resolve("cpuinfo"), "flags : avx2 avx512vl\n");
+        launcher = home.resolve("on-avx512");
+        script(launcher, """
+                exec unshare -rm sh -ec 'mount --bind "$HOME/cpuinfo" /proc/cpuinfo; exec "$@"' - "$@"
+                """);
+        assumeTrue(run("true").status() == 0, "needs mount namespaces");
+        String[] command = {top + "/bin/fileswarm", "peer"};
+        String[] x86Options = {"-XX:UseAVX=3", "-Dfileswarm.hash.vectors=true"};
+
+        write(top.resolve("runtime/release"), "OS_ARCH=\"x86_64\"\n");
+        assertThat(javaArguments(command)).contains(x86Options);
+        write(top.resolve("runtime/release"), "OS_ARCH=\"aarch64\"\n");
+        assertThat(javaArguments(command)).doesNotContain(x86Options);
+    }
+
+    @Test
+    void an_agent_package_that_cannot_train_says_how_to_get_caches() throws Exception {
+        Files.delete(top.resolve("lib/tracker/fileswarm-tracker.jar"));
+        assertThat(run("train").expect(1).out()).contains("Install the full package");
+
+        Files.setLastModifiedTime(write(top.resolve("lib/cache/daemon.aot"), ""), FileTime.fromMillis(0));
+        assertThat(run("train").expect(1).out()).contains("unpack the archive anew");
+    }
+
+    @Test
     void commands_share_the_cache_of_the_daemon_if_the_package_has_no_other() throws Exception {
         Path cache = write(top.resolve("lib/cache/daemon.aot"), "");
         Files.setLastModifiedTime(cache, Files.getLastModifiedTime(agentJar));
