@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Removes the native libraries for other platforms from the jars in a folder: {@code StripNatives FOLDER RUNTIME_LIB}.
- * Copies zstd's library for this platform to the runtime, from where it loads without a temporary file. Changes nothing on a platform
+ * Removes the native libraries for other platforms from the jars in a folder: {@code StripNatives PLATFORM FOLDER RUNTIME_LIB}.
+ * Copies zstd's library for PLATFORM to the runtime, from where it loads without a temporary file. Changes nothing on a platform
  * that it does not know.
  */
 final class StripNatives {
@@ -20,15 +20,15 @@ final class StripNatives {
 
     public static void main(String[] args) throws IOException {
         // Each library spells the platform's folder in its own way.
-        String architecture = switch (System.getProperty("os.name") + " " + System.getProperty("os.arch")) {
-            case "Linux amd64" -> "amd64|x86[-_]64";
-            case "Linux aarch64" -> "aarch64|arm64";
+        String architecture = switch (args[0]) {
+            case "linux-x86_64" -> "amd64|x86[-_]64";
+            case "linux-aarch64" -> "aarch64|arm64";
             default -> "";
         };
         if (architecture.isEmpty()) return;
         Pattern ours = Pattern.compile(".*/linux[-/](" + architecture + ")/.*");
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(args[0]), "*.jar")) {
-            for (Path jar : jars) strip(jar, ours, Path.of(args[1]));
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(args[1]), "*.jar")) {
+            for (Path jar : jars) strip(jar, ours, Path.of(args[2]));
         }
     }
 

@@ -10,9 +10,37 @@ lib=$root/packaging/lib
 . "$root/build/programs.sh"
 
 version=$(sed -n 's|^    <version>\(.*\)</version>|\1|p' "$root/pom.xml")
-platform=$(uname -s | tr '[:upper:]' '[:lower:]')-$(uname -m)
+build_platform=$(uname -s | tr '[:upper:]' '[:lower:]')-$(uname -m)
+platform=$build_platform
+jmods= # the folder of the runtime's modules; empty for those of the JDK that builds
 # In whole seconds, which archives and package managers preserve. The start-up caches depend on the jars' times.
 file_time=$(date -u +%Y%m%d%H%M.%S)
+
+# usage_error MESSAGE: exits after printing the message and the caller's usage.
+usage_error() {
+    say "$1"
+    usage >&2
+    exit 2
+}
+
+# select_runtime FOLDER: sets $jmods and $platform from a JDK, or from a folder of its jmod files. Runs nothing in that folder.
+select_runtime() {
+    [ -d "$1" ] || die "$1 is not a folder. Give --java an unpacked JDK 25."
+    if [ -d "$1/jmods" ]; then jmods=$1/jmods; else jmods=$1; fi
+    [ -f "$jmods/java.base.jmod" ] || die "$1 has no jmod files, from which the runtime is linked." \
+        "Give --java a JDK 25 with a jmods folder, or Eclipse Temurin's separate download of JMODs."
+    find_java jlink
+    description=$("$java_home/bin/jmod" describe "$jmods/java.base.jmod" 2>&1) ||
+        die "cannot read $jmods/java.base.jmod: it is damaged, or newer than Java 25. Give --java a complete JDK 25."
+    java_version=$(printf '%s\n' "$description" | sed -n 's/^java\.base@//p')
+    [ "${java_version%%[!0-9]*}" = 25 ] || die "$1 is Java $java_version. Give --java a JDK 25."
+    java_platform=$(printf '%s\n' "$description" | sed -n 's/^platform //p')
+    case $java_platform in
+        linux-amd64) platform=linux-x86_64 ;;
+        linux-aarch64) platform=linux-aarch64 ;;
+        *) die "$1 is for $java_platform, and --java supports only Linux on x86-64 and arm64. Use the noarch package there." ;;
+    esac
+}
 
 # assemble_portable FOLDER: everything but the runtime and its caches.
 assemble_portable() {
@@ -32,19 +60,29 @@ assemble_portable() {
     normalize "$1"
 }
 
-# add_platform FOLDER WITH_CACHES: turns a portable package into one for this platform.
+# add_platform FOLDER WITH_CACHES: turns a portable package into one for $platform.
 add_platform() {
     add_runtime "$1"
-    if [ -n "$2" ]; then add_caches "$1"; else add_class_archive "$1"; fi
+    if [ "$platform" != "$build_platform" ]; then
+        say "leaving out the start-up caches: only a $platform machine can record them"
+    elif [ -n "$2" ]; then
+        add_caches "$1"
+    else
+        add_class_archive "$1"
+    fi
     list_agent_files "$1"
 }
 
 # add_runtime FOLDER
 add_runtime() {
     say "linking the Java runtime"
-    "$java_home/bin/jlink" -J-XX:TieredStopAtLevel=1 "@$root/packaging/jlink.args" --output "$1/runtime" ||
+    "$java_home/bin/jlink" -J-XX:TieredStopAtLevel=1 "@$root/packaging/jlink.args" ${jmods:+"--module-path=$jmods"} --output "$1/runtime" ||
         die "jlink failed. It needs a JDK that has jmods or can link from its run-time image, such as Eclipse Temurin."
-    "$java_home/bin/java" "$root/packaging/StripNatives.java" "$1/lib/agent/lib" "$1/runtime/lib"
+    if [ -n "$jmods" ] && grep -q ld-musl "$1/runtime/bin/java"; then
+        die "$jmods is for musl, and the packages need glibc. Give --java a JDK for glibc, or use the noarch package."
+    fi
+    printf 'OS_ARCH="%s"\n' "${platform#*-}" >>"$1/runtime/release" # the launcher reads it, and jlink leaves it out
+    "$java_home/bin/java" "$root/packaging/StripNatives.java" "$platform" "$1/lib/agent/lib" "$1/runtime/lib"
     # Spring needs java.desktop for java.beans, but none of its native code.
     for library in awt fontmanager freetype javajpeg jawt jsound lcms mlib_image splashscreen; do
         rm -f "$1/runtime/lib/lib$library"*

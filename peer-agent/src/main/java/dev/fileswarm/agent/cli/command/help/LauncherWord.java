@@ -29,7 +29,7 @@ public enum LauncherWord {
     BUILD("Rebuild Fileswarm from source", "--help", "fileswarm build"),
     PACKAGE(
             "Build the archives and the .deb from source",
-            "--help --no-caches",
+            "--help --java --no-caches",
             "fileswarm package",
             "fileswarm package agent"),
     INSTALL(
