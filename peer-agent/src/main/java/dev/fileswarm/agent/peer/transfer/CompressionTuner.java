@@ -13,6 +13,12 @@ final class CompressionTuner {
     static final long WINDOW_NANOS = 250_000_000L;
     static final long TRIAL_INTERVAL_NANOS = 8_000_000_000L;
 
+    /** A stall may have spoiled a trial that raw blocks lost, so it is repeated after this time, which doubles up to the interval. */
+    private static final long MIN_RETRY_NANOS = 1_000_000_000L;
+
+    /** A busy disk slows single windows, so each window lowers the estimate for raw blocks to no less than this share. */
+    private static final double RAW_DECAY = 0.85;
+
     /** In processors, for all links together. Below it the processor cannot be the bottleneck. */
     private static final double LIGHT_LOAD = 0.15;
 
@@ -58,6 +64,7 @@ final class CompressionTuner {
     private double compressedBytesPerNano;
     private double rawBytesPerNano;
     private long nextTrialNanos;
+    private long retryNanos = MIN_RETRY_NANOS;
 
     private long windowStartNanos;
     private Totals windowStart = new Totals(0, 0);
@@ -138,7 +145,7 @@ final class CompressionTuner {
         if (wasTrial) nextTrialWireBytes = wireBytes + MIN_BYTES_PER_TRIAL;
         window = Window.STEADY;
         if (compresses) compressedBytesPerNano = bytesPerNano;
-        else rawBytesPerNano = bytesPerNano;
+        else rawBytesPerNano = bytesPerNano == 0 ? 0 : Math.max(bytesPerNano, RAW_DECAY * rawBytesPerNano);
 
         if (compresses && load < LIGHT_LOAD) return;
         if (nowNanos - nextTrialNanos >= 0
@@ -149,12 +156,20 @@ final class CompressionTuner {
             nextTrialNanos = nowNanos + TRIAL_INTERVAL_NANOS;
             compresses = !compresses;
         } else {
-            // One slow window may be noise, so the tuner schedules an early trial of raw blocks.
-            if (!compresses && !wasTrial && isCompressionFaster()) {
-                nextTrialNanos = nowNanos;
-                bytesSinceTrial = 0;
-            }
+            if (!compresses && isCompressionFaster()) scheduleRawTrial(wasTrial, nowNanos);
             compresses = isCompressionFaster();
+        }
+    }
+
+    /** Raw blocks have just lost, which may be noise. */
+    private void scheduleRawTrial(boolean wasTrial, long nowNanos) {
+        if (wasTrial) {
+            nextTrialNanos = nowNanos + retryNanos;
+            retryNanos = Math.min(2 * retryNanos, TRIAL_INTERVAL_NANOS);
+        } else {
+            nextTrialNanos = nowNanos;
+            retryNanos = MIN_RETRY_NANOS;
+            bytesSinceTrial = 0;
         }
     }
 

@@ -112,4 +112,27 @@ class CompressionTunerTest {
 
         assertThat(compressedShare(1.25e9)).isLessThan(0.1);
     }
+
+    @Test
+    void single_slow_windows_do_not_switch_compression_on() {
+        compressedShare(800e6, 1);
+        for (int stall = 0; stall < 6; stall++) {
+            diskBytesPerSecond = 200e6;
+            assertThat(compressedShare(800e6, 0.3)).isZero();
+            diskBytesPerSecond = Double.POSITIVE_INFINITY;
+            assertThat(compressedShare(800e6, 0.6)).isZero();
+        }
+    }
+
+    @Test
+    void a_trial_that_a_stalled_disk_spoiled_is_soon_repeated() {
+        compressedShare(3000e6, 1);
+        compressedShare(12e6, 0.55);
+        while (tuner.compresses()) compressedShare(3000e6, 0.001);
+        diskBytesPerSecond = 20e6;
+        while (!tuner.compresses()) compressedShare(3000e6, 0.001);
+        diskBytesPerSecond = Double.POSITIVE_INFINITY;
+
+        assertThat(compressedShare(3000e6, 8)).isLessThan(0.2);
+    }
 }
