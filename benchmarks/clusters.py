@@ -62,6 +62,7 @@ class Cluster:
     def __init__(self, network: Network, work: Path) -> None:
         self.network = network
         self.work = work
+        self.receivers = range(RECEIVER, network.hosts)
         self.agents = Agents(network, str(work))
 
     def run(self, host: int, *words: str | Path) -> tuple[float, dict[str, Any]]:
@@ -172,7 +173,7 @@ def cluster(
             random_file(file, (16 if up_mbit else 64) if warm else 0)
             started.agents.start([file])
             if warm:
-                at_once(lambda host: started.get(host, file.name), range(RECEIVER, network.hosts))
+                at_once(lambda host: started.get(host, file.name), started.receivers)
             yield started
         finally:
             started.agents.close()
