@@ -10,13 +10,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PackagingTest {
     private static final Path PACKAGING =
             Path.of(System.getProperty("fileswarm.launcher")).resolveSibling("packaging");
 
-    @Test
-    void the_package_depends_on_the_newest_glibc_that_its_runtime_names(@TempDir Path folder) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"linux-x86_64, amd64", "linux-aarch64, arm64"})
+    void the_package_depends_on_the_newest_glibc_that_its_runtime_names(
+            String platform, String architecture, @TempDir Path folder) throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/dpkg-deb")), "needs dpkg-deb");
         Path top = folder.resolve("top");
         for (String file : List.of(
@@ -30,9 +34,9 @@ class PackagingTest {
         }
         Files.writeString(top.resolve("runtime/lib/libjava.so"), "\0GLIBC_2.2.5\0GLIBC_2.34\0GLIBC_2.9\0");
 
-        run(PACKAGING.resolve("deb/build").toString(), top.toString(), "1.0", folder.toString());
+        run(PACKAGING.resolve("deb/build").toString(), top.toString(), "1.0", platform, folder.toString());
 
-        Path deb = folder.resolve("fileswarm_1.0_" + run("dpkg", "--print-architecture") + ".deb");
+        Path deb = folder.resolve("fileswarm_1.0_" + architecture + ".deb");
         assertThat(run("dpkg-deb", "--field", deb.toString(), "Depends")).startsWith("libc6 (>= 2.34),");
     }
 
