@@ -4,6 +4,7 @@ import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.OutageGrace;
+import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
@@ -41,7 +42,7 @@ class Subscribers {
         Map<String, ReportDocument> reported =
                 reports.about(tag).stream().collect(Collectors.toMap(ReportDocument::member, Function.identity()));
         Instant now = clock.instant();
-        return peers.recallAll(members.stream().map(Membership::nameIn).toList()).values().stream()
+        return presenceOf(members.stream().map(Membership::nameIn).toList()).values().stream()
                 .filter(peer -> members.contains(Membership.of(peer).text()) && audience.includes(peer))
                 .map(peer -> new Subscriber(
                         peer,
@@ -51,6 +52,11 @@ class Subscribers {
                         attachable.getOrDefault(Membership.of(peer).text(), false)))
                 .sorted(Comparator.comparing(Subscriber::key))
                 .toList();
+    }
+
+    /** The cache learns of another tracker's changes a moment late. Only a large rollout, which advances with a delay anyway, uses it. */
+    private Map<PeerName, PeerInfo> presenceOf(List<PeerName> names) {
+        return names.size() <= Backlog.SMALL_ROLLOUT ? peers.findAll(names) : peers.recallAll(names);
     }
 
     /** Deletes the reports of those peers that have vanished, so that the metrics stop counting them. A failure stays. */

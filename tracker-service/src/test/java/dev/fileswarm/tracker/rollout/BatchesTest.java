@@ -2,12 +2,15 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.data.mongodb.core.MongoOperations;
 import tools.jackson.databind.JsonNode;
 
 /** Batches, pauses and canary groups, over the wire. Subscribers read their assignments at another tracker than they report to. */
@@ -90,6 +94,23 @@ class BatchesTest extends RolloutFixture {
 
         rollout.retry(ann.api()).is(200);
         assertThat(admitted()).hasSize(1);
+    }
+
+    @Test
+    void a_canary_that_went_offline_at_another_tracker_holds_up_the_batches_before_its_event_arrives() {
+        stage(3, ONE_BY_ONE);
+        TestPeer canary = onlyAdmitted();
+        rollout.report(canary, "live");
+        fleet.remove(canary);
+        TestPeer second = onlyAdmitted();
+        tracker()
+                .bean(MongoOperations.class)
+                .getCollection("peers")
+                .updateOne(Filters.eq(canary.name()), Updates.set("leaseUntil", Instant.EPOCH));
+
+        rollout.report(second, "live");
+
+        assertThat(admitted()).isEmpty();
     }
 
     @Test
