@@ -22,9 +22,9 @@ public final class Chunker {
     private static final long STRICT_MASK = -1L << (Long.SIZE - 14);
     private static final long LOOSE_MASK = -1L << (Long.SIZE - 12);
     private static final long[] GEAR = gearTable();
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(MAX_BYTES);
+    private static final byte[] ZEROS = new byte[MAX_BYTES];
     private static final long ZEROS_FINGERPRINT =
-            new Fingerprint().update(ZEROS.slice()).finish();
+            new Fingerprint().update(ZEROS, 0, MAX_BYTES).finish();
 
     /** Receives the pieces of a span in order. */
     public interface Sink {
@@ -33,6 +33,9 @@ public final class Chunker {
 
     private final long spanEnd;
     private final Sink sink;
+
+    /** The search runs on a copy. On a buffer, the JIT often leaves the access checks in the loop, which halves its speed. */
+    private final byte[] copy = new byte[16 << 10];
 
     // The unfinished piece.
     private final Fingerprint fingerprint = new Fingerprint();
@@ -48,7 +51,11 @@ public final class Chunker {
 
     /** Consumes the next bytes of the span. The pieces do not depend on how the bytes are divided among calls. */
     public void update(ByteBuffer bytes) throws IOException {
-        while (bytes.hasRemaining()) extendPiece(bytes);
+        while (bytes.hasRemaining()) {
+            int length = Math.min(bytes.remaining(), copy.length);
+            bytes.get(copy, 0, length);
+            for (int at = 0; at < length; ) at += extendPiece(copy, at, length);
+        }
     }
 
     /** Consumes a hole. Zeros contain no cut point, so they are cut at the greatest length without a search. */
@@ -58,21 +65,19 @@ public final class Chunker {
                 endPiece(MAX_BYTES, ZEROS_FINGERPRINT);
                 left -= MAX_BYTES;
             } else {
-                left -= extendPiece(ZEROS.slice(0, (int) Math.min(left, MAX_BYTES)));
+                left -= extendPiece(ZEROS, 0, (int) Math.min(left, MAX_BYTES));
             }
         }
     }
 
-    /** Consumes bytes up to the end of the piece or of the buffer, and returns their number. */
-    private int extendPiece(ByteBuffer bytes) throws IOException {
-        int from = bytes.position();
-        int start = from - pieceBytes; // negative if the piece began in an earlier buffer
-        int limit = Math.min(bytes.limit(), start + MAX_BYTES);
+    /** Consumes bytes up to the end of the piece or of the range, and returns their number. */
+    private int extendPiece(byte[] bytes, int from, int to) throws IOException {
+        int start = from - pieceBytes; // negative if the piece began in an earlier range
+        int limit = Math.min(to, start + MAX_BYTES);
         int cut = findCut(bytes, Math.max(from, start + MIN_BYTES), Math.min(limit, start + NORMAL_BYTES), STRICT_MASK);
         if (cut < 0) cut = findCut(bytes, Math.max(from, start + NORMAL_BYTES), limit, LOOSE_MASK);
         int count = (cut < 0 ? limit : cut) - from;
-        fingerprint.update(bytes.slice(from, count));
-        bytes.position(from + count);
+        fingerprint.update(bytes, from, count);
         pieceBytes += count;
         if (cut >= 0 || pieceBytes == MAX_BYTES || pieceStart + pieceBytes == spanEnd)
             endPiece(pieceBytes, fingerprint.finish());
@@ -80,10 +85,10 @@ public final class Chunker {
     }
 
     /** Returns the index after the first cut point in the range, or -1. */
-    private int findCut(ByteBuffer bytes, int from, int to, long mask) {
+    private int findCut(byte[] bytes, int from, int to, long mask) {
         long hash = gearHash;
         for (int at = from; at < to; at++) {
-            hash = (hash << 1) + GEAR[bytes.get(at) & 0xFF];
+            hash = (hash << 1) + GEAR[bytes[at] & 0xFF];
             if ((hash & mask) == 0) return at + 1;
         }
         gearHash = hash;
@@ -112,9 +117,9 @@ public final class Chunker {
         private final CRC32C high = new CRC32C();
         private final CRC32 low = new CRC32();
 
-        Fingerprint update(ByteBuffer bytes) {
-            high.update(bytes.mark());
-            low.update(bytes.reset());
+        Fingerprint update(byte[] bytes, int from, int count) {
+            high.update(bytes, from, count);
+            low.update(bytes, from, count);
             return this;
         }
 
