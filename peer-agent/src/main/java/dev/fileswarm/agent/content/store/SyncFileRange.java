@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.fileswarm.agent.base.libc.Libc;
+import dev.fileswarm.agent.base.libc.PageCache;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -28,7 +29,6 @@ final class SyncFileRange implements Writeback.Disk {
     private static final int WRITE = 2;
     private static final int O_NONBLOCK = 0x800;
     private static final int O_CLOEXEC = 0x80000;
-    private static final int POSIX_FADV_DONTNEED = 4;
 
     /** By {@code errno}: EPERM from a seccomp filter, EINVAL, ESPIPE, ENOSYS and EOPNOTSUPP. */
     private static final Set<Integer> NOT_SUPPORTED = Set.of(1, 22, 29, 38, 95);
@@ -49,8 +49,10 @@ final class SyncFileRange implements Writeback.Disk {
 
     private static void call(Writeback.Range range, int flags) throws IOException {
         int errno = IS_SUPPORTED ? Native.call(range, flags) : 0;
-        if (errno != 0 && !NOT_SUPPORTED.contains(errno))
-            throw new IOException(MESSAGES.getOrDefault(errno, "write error " + errno));
+        if (errno == 0 || NOT_SUPPORTED.contains(errno)) return;
+        // Pages that could not be written stay cached as clean ones. A resumed download must verify the disk instead.
+        PageCache.evict(range.file());
+        throw new IOException(MESSAGES.getOrDefault(errno, "write error " + errno));
     }
 
     /** Linked on first use. */
@@ -75,21 +77,13 @@ final class SyncFileRange implements Writeback.Disk {
                 try {
                     if ((int) SYNC_FILE_RANGE.invokeExact(state, file, range.offset(), range.lengthBytes(), flags) == 0)
                         return 0;
-                    int errno = state.get(JAVA_INT, ERRNO_OFFSET);
-                    if (!NOT_SUPPORTED.contains(errno)) evict(file);
-                    return errno;
+                    return state.get(JAVA_INT, ERRNO_OFFSET);
                 } finally {
                     CLOSE.invokeExact(file);
                 }
             } catch (Throwable e) {
                 throw new IllegalStateException("sync_file_range(2) could not be called", e);
             }
-        }
-
-        /** Pages that could not be written stay cached as clean ones. A resumed download must verify what the disk has instead. */
-        private static void evict(int file) throws Throwable {
-            Libc.link("posix_fadvise", FunctionDescriptor.ofVoid(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT))
-                    .invokeExact(file, 0L, 0L, POSIX_FADV_DONTNEED);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.base.libc.PageCache;
 import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.Writeback;
@@ -37,6 +38,8 @@ final class SnapshotWriter implements Closeable {
 
     /** Writes of a whole window took twice the kernel time on ext4 in a virtual machine. */
     private static final int WRITE_BYTES = 64 << 10;
+
+    private static final int EVICT_BYTES = 8 << 20;
 
     private final Source source;
     private final SnapshotTarget target;
@@ -105,21 +108,24 @@ final class SnapshotWriter implements Closeable {
         try (SteadyFile copy = SteadyFile.openOrCreate(locate(file))) {
             copy.resize(file.sizeBytes());
         }
-        return new OpenFile(locate(file));
+        return new OpenFile(source.locate(file.path()), locate(file));
     }
 
     /** A large file that several threads write. The ranges that they leave out stay holes. */
     final class OpenFile implements Closeable {
+        private final Path original;
         private final Path path;
         private final SteadyFile file;
 
-        private OpenFile(Path path) throws IOException {
+        private OpenFile(Path original, Path path) throws IOException {
+            this.original = original;
             this.path = path;
             this.file = SteadyFile.openForWriting(path);
         }
 
         void write(ByteBuffer bytes, long offset) throws IOException {
             int lengthBytes = bytes.remaining();
+            evictOriginalBefore(offset + lengthBytes);
             // The kernel admits one writer to a file, and the others would spin on its lock.
             synchronized (this) {
                 for (int at = 0; at < lengthBytes; at += WRITE_BYTES) {
@@ -128,6 +134,11 @@ final class SnapshotWriter implements Closeable {
                 }
             }
             writeback.written(path, offset, lengthBytes);
+        }
+
+        /** Only the copy is served, so the original's pages make room for it. A span is read in order, so they have been read. */
+        private void evictOriginalBefore(long end) {
+            if (end % EVICT_BYTES == 0) PageCache.evict(original, end - EVICT_BYTES, EVICT_BYTES);
         }
 
         @Override

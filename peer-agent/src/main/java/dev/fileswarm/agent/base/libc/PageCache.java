@@ -1,0 +1,37 @@
+package dev.fileswarm.agent.base.libc;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Asks Linux to drop a file's cached pages. Dirty and mapped pages stay. On other systems, and on failure, nothing happens. */
+public final class PageCache {
+    private static final int POSIX_FADV_DONTNEED = 4;
+    private static final long TO_END_OF_FILE = 0;
+
+    private PageCache() {}
+
+    public static void evict(Path file) {
+        evict(file, 0, TO_END_OF_FILE);
+    }
+
+    public static void evict(Path file, long offset, long lengthBytes) {
+        if (!Libc.IS_LINUX || !Files.isRegularFile(file)) return; // opening a pipe would block
+        try (NativeFile open = NativeFile.open(file, "re")) {
+            if (open != null)
+                Native.POSIX_FADVISE.invokeExact(open.descriptor(), offset, lengthBytes, POSIX_FADV_DONTNEED);
+        } catch (Throwable e) {
+            throw new IllegalStateException("posix_fadvise(2) could not be called", e);
+        }
+    }
+
+    /** Linked on first use. */
+    private static final class Native {
+        static final MethodHandle POSIX_FADVISE =
+                Libc.link("posix_fadvise", FunctionDescriptor.ofVoid(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+    }
+}
