@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,10 +63,7 @@ class AttachTest {
         Path mount = network.folder("mount".repeat(25));
         String mounting = "mount --bind -o ro " + models + " " + mount;
         assumeTrue(succeeds("unshare -m " + mounting), "skipped: needs mount namespaces");
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = FixedPorts.next();
         String[] confined = {
             "unshare", "-m", "sh", "-c", mounting + " && exec " + String.join(" ", AS_NOBODY) + " \"$@\"", "sh"
         };

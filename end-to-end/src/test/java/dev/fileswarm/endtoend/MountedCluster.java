@@ -22,7 +22,7 @@ final class MountedCluster implements AutoCloseable {
     private final Path folder;
     private final Path secrets;
     private final List<Running> started = new CopyOnWriteArrayList<>();
-    private String port = "0";
+    private final int port = FixedPorts.next();
     private Running tracker;
 
     MountedCluster(Path folder) throws Exception {
@@ -57,7 +57,7 @@ final class MountedCluster implements AutoCloseable {
                         "--operator-token-file=" + file("token"),
                         "--invitation-file=" + file("nodes") + ",ephemeral=300,group=nodes",
                         "--invitation-file=" + file("lasting"));
-        port = tracker.await("listening on https://\\S+:(\\d+)").group(1);
+        tracker.await("listening on https://\\S+:" + port);
     }
 
     Running tracker() {

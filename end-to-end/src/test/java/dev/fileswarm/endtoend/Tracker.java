@@ -12,6 +12,7 @@ final class Tracker implements AutoCloseable {
 
     private final Fileswarm host;
     private final Optional<GivenStore> store = GivenStore.fresh();
+    private final int port = FixedPorts.next();
     private Running running;
     private String url;
 
@@ -23,7 +24,7 @@ final class Tracker implements AutoCloseable {
     static Tracker start(Fileswarm host) {
         Tracker tracker = new Tracker(host);
         try {
-            tracker.launch(host, "0");
+            tracker.launch(host);
             return tracker;
         } catch (AssertionError e) {
             tracker.close();
@@ -31,8 +32,8 @@ final class Tracker implements AutoCloseable {
         }
     }
 
-    private void launch(Fileswarm launcher, String port) {
-        List<String> command = new ArrayList<>(List.of("tracker", "--port", port, "--management-port", "0", LIMITS));
+    private void launch(Fileswarm launcher) {
+        List<String> command = new ArrayList<>(List.of("tracker", "--port=" + port, "--management-port", "0", LIMITS));
         store.ifPresent(given -> command.addAll(List.of("--mongodb", given.uri())));
         running = launcher.start(command.toArray(String[]::new));
         url = running.await("tracker listening on (http\\S+)").group(1);
@@ -48,16 +49,12 @@ final class Tracker implements AutoCloseable {
 
     /** Starts the tracker again on the same port and data, after it was stopped or killed. */
     void startAgain() {
-        launch(host, port());
+        launch(host);
     }
 
     /** Like {@link #startAgain}, but in this JVM, where the tracker cannot be killed. */
     void startAgainInProcess() {
-        launch(host.inProcess(), port());
-    }
-
-    private String port() {
-        return url.substring(url.lastIndexOf(':') + 1);
+        launch(host.inProcess());
     }
 
     @Override
