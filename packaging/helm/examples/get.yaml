@@ -21,7 +21,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: fileswarm
-          image: fileswarm-peer:0.4.0
+          image: fileswarm-peer:0.5.0
           args: [get, team/model, --into=/models]
           envFrom:
             - configMapRef: {name: fileswarm-join}
