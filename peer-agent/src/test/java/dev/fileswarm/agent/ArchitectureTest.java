@@ -194,6 +194,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         ROOT + ".peer.session..",
                         ROOT + ".peer.selection..",
+                        ROOT + ".fleet.subscription.state..",
                         ROOT + ".swarm.diagnosis..",
                         ROOT + ".peer.wire..",
                         ROOT + ".base.model..",

@@ -77,6 +77,19 @@ public record SubscriberProgress(
         return new SubscriberProgress(State.FAILED, 0, 0, 0, 0, reason.text(), reason.commands(), null);
     }
 
+    /** The same figures with another state and reason. */
+    public SubscriberProgress in(State next, Advice why) {
+        return new SubscriberProgress(
+                next,
+                bytesDone,
+                bytesTotal,
+                bytesPerSecond,
+                bytesReceived,
+                why.isEmpty() ? null : why.text(),
+                why.commands(),
+                step);
+    }
+
     public SubscriberProgress withStep(@Nullable StepProgress next) {
         return new SubscriberProgress(
                 state, bytesDone, bytesTotal, bytesPerSecond, bytesReceived, reason, commands, next);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.Subscription;

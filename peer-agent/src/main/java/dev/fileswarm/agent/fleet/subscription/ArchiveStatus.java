@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.tracker.Archive;
@@ -37,6 +38,10 @@ final class ArchiveStatus {
 
     @GuardedBy("this")
     private @Nullable String remark;
+
+    /** The version that is being downloaded or checked. */
+    @GuardedBy("this")
+    private @Nullable Long running;
 
     /** Returns whether a tag has changed. Failed versions then get another try. */
     synchronized boolean assign(
@@ -89,8 +94,13 @@ final class ArchiveStatus {
         numbers.forEach(number -> results.putIfAbsent(number, QUEUED));
     }
 
+    synchronized void begin(long number) {
+        running = number;
+    }
+
     /** Returns whether the result is news. */
     synchronized boolean show(long number, SubscriberProgress result) {
+        running = null;
         return !result.equals(results.put(number, result));
     }
 
@@ -102,7 +112,7 @@ final class ArchiveStatus {
     }
 
     /** The state of the version that most needs attention. */
-    synchronized FollowerStatus.Snapshot summary(FollowerStatus.Snapshot download) {
+    synchronized WorkerStatus summary(SubscriberProgress download) {
         SubscriberProgress worst = states(download).entrySet().stream()
                 .filter(entry -> counts(entry.getKey()))
                 .map(entry -> naming(entry.getKey(), entry.getValue()))
@@ -110,19 +120,11 @@ final class ArchiveStatus {
                         .thenComparing(progress -> progress.reason() == null))
                 .orElse(QUEUED);
         if (worst.state() == State.ARCHIVED) worst = new SubscriberProgress(State.ARCHIVED, 0, 0, 0, 0, remark);
-        Goal newest = tags.values().stream()
-                .max(Comparator.comparingLong(goal -> goal.version().number()))
+        Long newest = tags.values().stream()
+                .map(goal -> goal.version().number())
+                .max(Comparator.naturalOrder())
                 .orElse(null);
-        return new FollowerStatus.Snapshot(
-                newest,
-                refused.keySet().stream().findAny().orElse(null),
-                worst,
-                download.leftovers(),
-                0,
-                null,
-                List.of(),
-                null,
-                /* hasWithdrawn= */ false);
+        return new WorkerStatus(newest, newest == null && refused.isEmpty() ? null : worst, null, List.of());
     }
 
     private static SubscriberProgress naming(long number, SubscriberProgress progress) {
@@ -144,7 +146,7 @@ final class ArchiveStatus {
     }
 
     /** Newest first. */
-    synchronized List<Archive.Version> report(FollowerStatus.Snapshot download) {
+    synchronized List<Archive.Version> report(SubscriberProgress download) {
         return states(download).entrySet().stream()
                 .limit(Archive.MAX_VERSIONS)
                 .map(entry -> {
@@ -159,13 +161,11 @@ final class ArchiveStatus {
     }
 
     @GuardedBy("this")
-    private Map<Long, SubscriberProgress> states(FollowerStatus.Snapshot download) {
+    private Map<Long, SubscriberProgress> states(SubscriberProgress download) {
         Map<Long, SubscriberProgress> states = new TreeMap<>(Comparator.reverseOrder());
         tags.values().forEach(goal -> states.put(goal.version().number(), QUEUED));
         states.putAll(results);
-        Goal running = download.goal();
-        if (running != null && !download.progress().equals(QUEUED))
-            states.put(running.version().number(), download.progress());
+        if (running != null && !download.equals(QUEUED)) states.put(running, download);
         refused.forEach((assignment, reason) ->
                 states.put(assignment.move().version().number(), SubscriberProgress.failed(reason)));
         return states;

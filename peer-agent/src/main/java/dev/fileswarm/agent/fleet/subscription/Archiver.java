@@ -3,6 +3,8 @@ package dev.fileswarm.agent.fleet.subscription;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -55,24 +57,22 @@ abstract sealed class Archiver extends FolderWorker permits FolderArchiver, Buck
     }
 
     @Override
-    FollowerStatus.Snapshot snapshot() {
-        return archive.summary(status.snapshot());
+    WorkerStatus status() {
+        return archive.summary(activity.progress());
     }
 
     /** Empty while the tags are unknown. */
     List<Archive.Version> report() {
-        return archive.report(status.snapshot());
+        return archive.report(activity.progress());
     }
 
     @Override
     void run() throws InterruptedException {
-        while (!status.isStopping()) {
+        while (!activity.isStopping()) {
             wakeUps.drainPermits();
             Duration pause = attempt();
             context.onChange().run();
-            status.watchGoal(() -> {
-                if (status.isStopping()) wakeUps.release();
-            });
+            activity.onCancel(wakeUps::release);
             var _ = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
@@ -119,15 +119,15 @@ abstract sealed class Archiver extends FolderWorker permits FolderArchiver, Buck
     }
 
     /** Starts to show the progress of a version, until {@link #show} gives the result. */
-    VersionDownloader begin(ArtifactVersion version) throws InterruptedException {
-        status.assign(Goal.released(version, version.number()));
-        var _ = status.awaitGoal(Duration.ZERO);
-        return new VersionDownloader(version, status, context.downloadSlots(), VersionDownloader.IF_AVAILABLE);
+    VersionDownloader begin(ArtifactVersion version) {
+        activity.clearDownload();
+        archive.begin(version.number());
+        return new VersionDownloader(version, activity, context.downloadSlots(), VersionDownloader.IF_AVAILABLE);
     }
 
     void show(ArtifactVersion version, SubscriberProgress result) {
         boolean isNews = archive.show(version.number(), result);
-        status.assign(null);
+        context.onChange().run();
         if (isNews && result.state() == State.FAILED)
             context.notices()
                     .accept(Advice.of("cannot archive " + version.reference() + ": ")

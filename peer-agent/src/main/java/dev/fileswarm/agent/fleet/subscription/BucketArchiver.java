@@ -5,6 +5,9 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.Backoff;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -36,7 +39,7 @@ final class BucketArchiver extends Archiver {
     private static final Logger log = LoggerFactory.getLogger(BucketArchiver.class);
 
     /** Each try costs requests, so the pause grows. */
-    private static final int MAX_BACKOFF_STEPS = 6;
+    private static final Backoff BACKOFF = new Backoff(RETRY_INTERVAL, Duration.ofSeconds(30));
 
     private final BucketPath prefix;
     private final String location;
@@ -65,6 +68,7 @@ final class BucketArchiver extends Archiver {
             super.run();
         } finally {
             Optional.ofNullable(opened).ifPresent(BucketArchive::close);
+            opened = null;
         }
     }
 
@@ -104,8 +108,8 @@ final class BucketArchiver extends Archiver {
         emptyTransit(lacking(bucket, plan));
         if (!mayHaveMoved()) clean(bucket, plan, moves);
         showContents(bucket, plan);
-        retries = lacking(bucket, plan).isEmpty() ? 0 : Math.min(retries + 1, MAX_BACKOFF_STEPS);
-        return retries == 0 ? CHECK_INTERVAL : RETRY_INTERVAL.multipliedBy(retries);
+        retries = lacking(bucket, plan).isEmpty() ? 0 : retries + 1;
+        return retries == 0 ? CHECK_INTERVAL : BACKOFF.delay(retries - 1);
     }
 
     /** A version that waits for its upload may be the last copy. */
@@ -209,10 +213,7 @@ final class BucketArchiver extends Archiver {
         context.downloadSlots().acquire();
         try {
             bucket.upload(
-                    version,
-                    index,
-                    cutList,
-                    doneBytes -> status.showDownload(version, uploading(doneBytes, version.size())));
+                    version, index, cutList, doneBytes -> activity.showDownload(uploading(doneBytes, version.size())));
         } finally {
             context.downloadSlots().release();
         }

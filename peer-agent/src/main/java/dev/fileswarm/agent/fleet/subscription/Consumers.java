@@ -2,35 +2,35 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.base.time.ChangeSignal;
-import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.server.ChannelServer;
 import dev.fileswarm.agent.fleet.attach.server.Roster;
 import dev.fileswarm.agent.fleet.attach.server.RosterFile;
+import dev.fileswarm.agent.fleet.subscription.state.Cause;
+import dev.fileswarm.agent.fleet.subscription.state.ConsumerView;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
+import dev.fileswarm.agent.fleet.subscription.state.Status;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.Subscription;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the programs that attach to a subscribed folder take part in its switches. Called by the follower's thread. */
 final class Consumers implements AutoCloseable {
-    /** How soon a wait notices a stop or a rollback. */
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final boolean isAttachable;
     private final Reference reference;
-    private final FollowerStatus status;
+    private final Activity activity;
+    private final Consumer<ConsumerView> listener;
     private final VersionHolds holds;
     private final AttachPoint point;
     private final Roster roster;
-    private final ChangeSignal changes = new ChangeSignal();
+
     private @Nullable ChannelServer server;
     private @Nullable Goal lastGoal;
 
@@ -40,17 +40,20 @@ final class Consumers implements AutoCloseable {
     @GuardedBy("this")
     private List<Attachment> shown = List.of();
 
-    @GuardedBy("this")
-    private Optional<Roster.Obstacle> shownObstacle = Optional.empty();
-
-    Consumers(Subscription subscription, Reference reference, FollowerStatus status, VersionHolds holds, Clock clock) {
+    Consumers(
+            Subscription subscription,
+            Reference reference,
+            FolderWorker.Context context,
+            Activity activity,
+            Consumer<ConsumerView> listener) {
         this.isAttachable = subscription.attachable();
         this.reference = reference;
-        this.status = status;
-        this.holds = holds;
+        this.activity = activity;
+        this.listener = listener;
+        this.holds = context.holds();
         this.point = new AttachPoint(subscription.folderOf(reference.name()));
         this.roster = new Roster(
-                clock, subscription.hookTimeoutSeconds(), version -> holds.markHeld(point.folderOf(version)));
+                context.clock(), subscription.hookTimeoutSeconds(), version -> holds.markHeld(point.folderOf(version)));
         this.rosterFile = new RosterFile(point.folder().resolve(SubscribedFolder.OWN_FOLDER, "consumers"));
         if (isAttachable) recall();
     }
@@ -58,7 +61,7 @@ final class Consumers implements AutoCloseable {
     /** The first report must name the earlier consumers, or the tracker would take the machine for one without hooks. */
     private synchronized void recall() {
         shown = rosterFile.read();
-        status.showAttachments(shown);
+        listener.accept(new ConsumerView(shown, null));
     }
 
     /** Opens the folder to consumers, or closes it, as the subscription says. Restores what has been deleted since the last call. */
@@ -90,10 +93,8 @@ final class Consumers implements AutoCloseable {
         lastGoal = goal;
     }
 
-    /** Waits for consumers that may be reconnecting. Returns false if the goal is superseded first. */
-    boolean awaitReconnection(Goal goal) throws InterruptedException {
-        await(() -> roster.isComplete() || !status.isNewest(goal));
-        return status.isNewest(goal);
+    boolean haveReconnected() {
+        return roster.isComplete();
     }
 
     /** Whether an attached hook has succeeded in the switch that is not settled yet. */
@@ -101,28 +102,19 @@ final class Consumers implements AutoCloseable {
         return roster.isAccepted();
     }
 
-    boolean hasHook() {
-        return roster.hasHook();
-    }
-
-    /** The follower is woken when the answer changes. */
-    synchronized Optional<Roster.Obstacle> obstacle() {
-        publish();
-        return shownObstacle;
-    }
-
     /** Has the consumers switch to a version, and returns why one failed. */
-    Optional<String> runHooks(FolderRecord.Switch change, long version) throws InterruptedException {
+    Optional<String> runHooks(FolderRecord.Switch change) throws InterruptedException {
         if (!roster.hasHook()) return Optional.empty();
         try {
-            point.offer(version);
+            point.offer(change.version());
         } catch (IOException e) {
             return Optional.of(
                     "the attached hooks could not be run: " + Reasons.of(e).text());
         }
-        roster.begin(version, kindOf(change));
-        await(() -> roster.isDecided() || (!change.isRevert() && status.undoes(change)));
-        return roster.isDecided() ? roster.failure() : Optional.of("the attached hooks were ended by a rollback");
+        roster.begin(change.version(), kindOf(change));
+        return activity.await(roster::isDecided)
+                ? roster.failure()
+                : Optional.of("the attached hooks were ended by a rollback");
     }
 
     private static Roster.Kind kindOf(FolderRecord.Switch change) {
@@ -138,26 +130,18 @@ final class Consumers implements AutoCloseable {
         publish();
     }
 
-    private void await(BooleanSupplier condition) throws InterruptedException {
-        long seen = changes.count();
-        while (!condition.getAsBoolean()) {
-            if (status.isStopping()) throw new CancellationException("the subscription stops");
-            seen = changes.await(seen, POLL_INTERVAL);
-        }
+    /** Tells the listener how the consumers stand. Also called by the server's thread, after each of its turns. */
+    synchronized void publish() {
+        List<Attachment> attachments = roster.attachments();
+        if (!attachments.equals(shown)) rosterFile.write(attachments);
+        shown = attachments;
+        listener.accept(new ConsumerView(
+                attachments, roster.obstacle().map(Consumers::statusOf).orElse(null)));
+        activity.signal();
     }
 
-    /** Also called by the server's thread. */
-    private synchronized void publish() {
-        List<Attachment> attachments = roster.attachments();
-        Optional<Roster.Obstacle> obstacle = roster.obstacle();
-        if (!obstacle.equals(shownObstacle)) status.reconsider();
-        if (!attachments.equals(shown)) {
-            rosterFile.write(attachments);
-            status.showAttachments(attachments);
-        }
-        shown = attachments;
-        shownObstacle = obstacle;
-        changes.signal();
+    private static Status statusOf(Roster.Obstacle obstacle) {
+        return Status.of(obstacle.isFailure() ? Cause.CONSUMER_FAILED : Cause.CONSUMER_BEHIND, obstacle.reason());
     }
 
     @Override

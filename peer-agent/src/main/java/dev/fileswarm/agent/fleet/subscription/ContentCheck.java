@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
 
 /** Hashes the files that no record vouches for. A large one is not read again while it stays as it is. Not thread-safe. */
 final class ContentCheck {
@@ -18,11 +17,11 @@ final class ContentCheck {
 
     private record Hashed(FileIdentity identity, ContentId content) {}
 
-    private final FollowerStatus status;
+    private final Activity activity;
     private final Map<Path, Hashed> hashed = new HashMap<>();
 
-    ContentCheck(FollowerStatus status) {
-        this.status = status;
+    ContentCheck(Activity activity) {
+        this.activity = activity;
     }
 
     /** A file that cannot be read, or that is being written, has no known content. */
@@ -34,23 +33,19 @@ final class ContentCheck {
         StepMeter meter = new StepMeter(System::nanoTime);
         try {
             ContentId content = ContentHasher.hash(file, ChunkLayout::standard, (done, total) -> {
-                        requireRunning();
+                        activity.requireRunning();
                         StepProgress step = meter.update(StepProgress.CHECKING, done, total);
                         if (step.bytesPerSecond() > 0)
-                            status.showStep(step); // a small file is done before it has a rate
+                            activity.showStep(step); // a small file is done before it has a rate
                     })
                     .content();
             if (identity.sizeBytes() >= MIN_REMEMBERED_BYTES) hashed.put(file, new Hashed(identity, content));
             return content.equals(expected);
         } catch (IOException e) {
-            requireRunning();
+            activity.requireRunning();
             return false;
         } finally {
-            status.showStep(null);
+            activity.showStep(null);
         }
-    }
-
-    private void requireRunning() {
-        if (status.isStopping()) throw new CancellationException("the subscription stops");
     }
 }

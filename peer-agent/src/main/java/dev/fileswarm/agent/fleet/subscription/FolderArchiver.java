@@ -3,6 +3,8 @@ package dev.fileswarm.agent.fleet.subscription;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
+import dev.fileswarm.agent.fleet.subscription.state.SubscriberMachine;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.SubscriberProgress;
@@ -28,7 +30,7 @@ final class FolderArchiver extends Archiver {
         if (context.known().hasLostState(subscription)) {
             archive.forgetResults();
             archive.showUnfinished(SubscriberProgress.waiting(Reasons.lostState(subscription)));
-            return FOLDER_BACKOFF;
+            return SubscriberMachine.FOLDER_POLL_INTERVAL;
         }
         try (SubscribedFolder folder = open()) {
             folder.link(null); // the folder may have been a subscriber's
@@ -43,7 +45,7 @@ final class FolderArchiver extends Archiver {
         archive.expect(plan.available().stream().map(ArtifactVersion::number).toList());
         boolean isSettled = true;
         for (ArtifactVersion version : plan.available()) {
-            if (status.isStopping()) return false;
+            if (activity.isStopping()) return false;
             folder.save(folder.state().archived());
             boolean wasHeld = completeVersions(folder.state()).contains(version.number());
             SubscriberProgress result = store(version, wanted(plan, folder), versions);

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.Subscription;
@@ -30,9 +31,6 @@ abstract sealed class FolderWorker permits Follower, Archiver {
     private static final Logger log = LoggerFactory.getLogger(FolderWorker.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Neither a released lock nor a mounted disk is announced. */
-    static final Duration FOLDER_BACKOFF = Duration.ofSeconds(1);
-
     /**
      * What all workers share.
      *
@@ -55,10 +53,11 @@ abstract sealed class FolderWorker permits Follower, Archiver {
     final String artifact;
     final Path path;
     final Context context;
-    final FollowerStatus status;
+    final Activity activity = new Activity();
 
     private final ContentCheck contents;
     private volatile @Nullable Thread thread;
+    private volatile List<Leftover> leftovers = List.of();
 
     FolderWorker(Subscription subscription, ArtifactName name, Context context) {
         this.subscription = subscription;
@@ -68,8 +67,8 @@ abstract sealed class FolderWorker permits Follower, Archiver {
                 ? context.trees().buckets().transit().folderOf(reference)
                 : subscription.folderOf(name);
         this.context = context;
-        this.status = new FollowerStatus(context.onChange());
-        this.contents = new ContentCheck(status);
+
+        this.contents = new ContentCheck(activity);
     }
 
     /**
@@ -83,27 +82,21 @@ abstract sealed class FolderWorker permits Follower, Archiver {
         if (bucket.isPresent()) worker = new BucketArchiver(subscription, name, context, bucket.get());
         else if (subscription.archive()) worker = new FolderArchiver(subscription, name, context);
         else worker = new Follower(subscription, name, context, isRetry);
-        worker.thread = Thread.ofVirtual().name("follow " + worker.reference).start(() -> {
-            try {
-                worker.run();
-            } catch (InterruptedException e) {
-                log.debug("the subscription to {} was interrupted", worker.reference);
-            }
-        });
+        worker.thread = Supervisor.start("follow " + worker.reference, worker::run);
         return worker;
     }
 
-    /** Works until {@link FollowerStatus#stop}. */
+    /** Works until {@link Activity#stop}. */
     abstract void run() throws InterruptedException;
 
     /** Checks the folder again now. */
-    void reconsider() {
-        status.reconsider();
-    }
+    abstract void reconsider();
 
-    /** The state that the user sees. */
-    FollowerStatus.Snapshot snapshot() {
-        return status.snapshot();
+    abstract WorkerStatus status();
+
+    /** The old versions that retention has had to leave. */
+    List<Leftover> leftovers() {
+        return leftovers;
     }
 
     Subscription subscription() {
@@ -118,15 +111,15 @@ abstract sealed class FolderWorker permits Follower, Archiver {
         return path;
     }
 
-    FollowerStatus status() {
-        return status;
+    Activity activity() {
+        return activity;
     }
 
     void interrupt() {
         Objects.requireNonNull(thread).interrupt();
     }
 
-    /** Waits for the end after {@link FollowerStatus#stop}. A hook that was cut short runs again at the next start. */
+    /** Waits for the end after {@link Activity#stop}. A hook that was cut short runs again at the next start. */
     void awaitStop() throws InterruptedException {
         if (!Objects.requireNonNull(thread).join(STOP_TIMEOUT))
             log.warn("the subscription to {} does not stop", reference);
@@ -144,10 +137,8 @@ abstract sealed class FolderWorker permits Follower, Archiver {
 
     /** Applies the retention rule, and tells the user once what it had to leave. */
     void prune(KeptVersions versions, Set<Long> wanted) throws IOException, InterruptedException {
-        List<Leftover> leftovers = versions.retention().prune(wanted);
-        List<String> known =
-                status.snapshot().leftovers().stream().map(Leftover::folder).toList();
-        status.showLeftovers(leftovers);
+        List<String> known = leftovers.stream().map(Leftover::folder).toList();
+        leftovers = List.copyOf(versions.retention().prune(wanted));
         for (Leftover left : leftovers) {
             if (!known.contains(left.folder()))
                 context.notices().accept(Advice.of("kept " + left.folder() + ": " + left.reason()));
@@ -155,7 +146,7 @@ abstract sealed class FolderWorker permits Follower, Archiver {
     }
 
     boolean isEnding(Exception problem) {
-        return status.isStopping() || is(problem, ErrorCode.AGENT_ENDING);
+        return activity.isStopping() || is(problem, ErrorCode.AGENT_ENDING);
     }
 
     static boolean is(Exception problem, ErrorCode code) {
@@ -175,7 +166,7 @@ abstract sealed class FolderWorker permits Follower, Archiver {
                 subscription,
                 new VersionStore(folder, subscription, context, contents),
                 context.holds(),
-                status,
+                activity,
                 context.notices());
     }
 }

@@ -5,7 +5,6 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,13 +69,13 @@ final class Followers {
         for (FolderWorker follower : all()) {
             Key key = Key.of(follower.reference(), follower.subscription().archive());
             Subscription now = subscriptionFor(key);
-            boolean hasFailed = follower.snapshot().progress().state() == SubscriberProgress.State.FAILED;
-            boolean isRetried = hasFailed && follower.subscription().equals(retried);
+            boolean isRetried =
+                    follower.status().hasFailed() && follower.subscription().equals(retried);
             if (follower.subscription().equals(now) && !isRetried) {
                 if (follower.subscription().equals(retried)) follower.reconsider();
                 continue;
             }
-            follower.status().stop();
+            follower.activity().stop();
             follower.awaitStop();
             followers.remove(key);
             if (now == null || !now.folder().equals(follower.subscription().folder())) follower.discardUnfinished();
@@ -156,7 +155,7 @@ final class Followers {
     /** Stops all followers, and keeps their unfinished downloads. */
     synchronized void close() throws InterruptedException {
         subscriptions = Map.of();
-        all().forEach(follower -> follower.status().stop());
+        all().forEach(follower -> follower.activity().stop());
         for (FolderWorker follower : all()) follower.awaitStop();
         followers.clear();
     }

@@ -5,8 +5,9 @@ import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
-import dev.fileswarm.agent.fleet.subscription.FolderRecord.Condition;
-import dev.fileswarm.agent.fleet.subscription.FolderRecord.Version;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -43,9 +44,9 @@ final class KeptVersions {
     private final Subscription subscription;
     private final VersionStore store;
     private final Retention retention;
-    private final FollowerStatus status;
+    private final Activity activity;
     private final Consumer<Advice> notices;
-    private long wireBytes;
+
     private long lastSealed;
     private boolean wasSealedWhole;
 
@@ -54,23 +55,18 @@ final class KeptVersions {
             Subscription subscription,
             VersionStore store,
             VersionHolds holds,
-            FollowerStatus status,
+            Activity activity,
             Consumer<Advice> notices) {
         this.folder = folder;
         this.subscription = subscription;
         this.store = store;
         this.retention = new Retention(folder, subscription.archive() ? 0 : subscription.keep(), store, holds);
-        this.status = status;
+        this.activity = activity;
         this.notices = notices;
     }
 
     Retention retention() {
         return retention;
-    }
-
-    /** How many bytes the downloads of this object took on the network. */
-    long wireBytes() {
-        return wireBytes;
     }
 
     /**
@@ -156,7 +152,7 @@ final class KeptVersions {
                 if (!changes.edited().isEmpty()) return changes;
             }
         }
-        wireBytes += store.download(wanted, version, downloader).wireBytes();
+        activity.countReceived(store.download(wanted, version, downloader).wireBytes());
         seal(version);
         return Changes.NONE;
     }
@@ -181,13 +177,13 @@ final class KeptVersions {
     private Changes restore(Version version, VersionFiles files, Changes changes, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         if (changes.missing().isEmpty()) return changes;
-        status.beginRestoring(Reasons.missing(changes, version.number()));
+        activity.beginRestoring(Reasons.missing(changes, version.number()));
         try (Restoration restoration = new Restoration(folder, store, files)) {
             restoration.restore(version, changes.missing(), downloader);
         } catch (NoSuchFileException e) {
             return changes; // more was deleted meanwhile, which the next check finds
         } finally {
-            status.endRestoring();
+            activity.endRestoring();
         }
         seal(version);
         Changes left = files.changes();

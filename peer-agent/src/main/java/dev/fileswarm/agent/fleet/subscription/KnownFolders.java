@@ -63,11 +63,9 @@ final class KnownFolders {
         return inherited.contains(folder);
     }
 
-    /** Discards what another home has recorded about its hook. */
-    void adopt(SubscribedFolder folder) throws IOException {
-        if (!isInherited(folder.path())) return;
-        folder.save(folder.state().adopted());
-        inherited.remove(folder.path());
+    /** Returns whether the folder was inherited until now. */
+    boolean adopt(Path folder) {
+        return inherited.remove(folder);
     }
 
     /** Sets the folder up, unless it is known and may be a missing disk. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import java.io.IOException;

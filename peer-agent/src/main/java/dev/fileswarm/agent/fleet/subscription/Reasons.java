@@ -33,11 +33,6 @@ final class Reasons {
         return isUseful ? Advice.of(problem + "; ").and(advice) : Advice.of(problem);
     }
 
-    static Advice updateFailed(Path folder, String version, Advice reason) {
-        return Advice.of("the update of " + folder + " to " + version + " failed: ")
-                .and(reason);
-    }
-
     static String lostState(Subscription subscription) {
         return subscription.folder() + " has lost its state, so its disk may not be mounted; mount it, or repeat the"
                 + " subscribe command with the same options to download everything again";

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;
-import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Assignment;
@@ -70,9 +70,9 @@ final class Reporter {
             resentNanos = System.nanoTime();
         }
         Set<SubscriberReport> reports = new HashSet<>();
-        Map<Follower, FollowerStatus.Snapshot> snapshots = new HashMap<>();
+        Map<Follower, Follower.Snapshot> snapshots = new HashMap<>();
         for (Follower follower : followers.all(Follower.class)) {
-            FollowerStatus.Snapshot snapshot = follower.status().snapshot();
+            Follower.Snapshot snapshot = follower.snapshot();
             snapshots.put(follower, snapshot);
             reportOf(follower, snapshot).ifPresent(reports::add);
         }
@@ -82,7 +82,7 @@ final class Reporter {
         sent = sent.stream().filter(reports::contains).collect(Collectors.toSet());
         tracker.report(changed);
         sent = reports;
-        snapshots.forEach((follower, snapshot) -> follower.status().markReported(snapshot));
+        snapshots.forEach((follower, snapshot) -> follower.markReported(snapshot));
         reportArchives();
     }
 
@@ -102,25 +102,25 @@ final class Reporter {
     }
 
     /** A tracker that was restored from a backup learns from a refusal which version numbers it has forgotten. */
-    private Optional<SubscriberReport> reportOf(Follower follower, FollowerStatus.Snapshot status) throws IOException {
-        Assignment refused = status.refused();
+    private Optional<SubscriberReport> reportOf(Follower follower, Follower.Snapshot status) throws IOException {
+        Follower.Refusal refusal = status.refusal();
         Long linked = SubscribedFolder.linkedVersion(follower.path()).orElse(null);
-        Attachments attachments = attachmentsOf(follower.subscription(), status, linked);
-        if (refused != null) {
+        Attachments attachments = attachmentsOf(status.state(), linked);
+        if (refusal != null) {
+            Assignment refused = refusal.assignment();
             return Optional.of(
                     reportOf(follower, refused.move().counter(), refused.attempt(), linked, status.progress())
                             .withOptional(artifacts.highestNumber(follower.reference()), null, null, attachments));
         }
-        return Optional.ofNullable(status.goal())
+        return Optional.ofNullable(status.state().goal())
                 .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), linked, status.progress())
                         .withOptional(
                                 null, status.importedBytes(), status.progress().step(), attachments));
     }
 
-    private static @Nullable Attachments attachmentsOf(
-            Subscription subscription, FollowerStatus.Snapshot status, @Nullable Long linked) {
-        if (!subscription.attachable()) return null;
-        List<Attachment> all = status.attachments();
+    private static @Nullable Attachments attachmentsOf(SubscriberState state, @Nullable Long linked) {
+        if (!state.setup().subscription().attachable()) return null;
+        List<Attachment> all = state.consumers().attachments();
         List<Attachments.Item> listed = all.stream()
                 .sorted(Attachment.BY_URGENCY)
                 .limit(Attachments.MAX_ITEMS)
@@ -133,9 +133,9 @@ final class Reporter {
         return new Attachments(
                 all.size(),
                 listed,
-                subscription.onUpdate() != null || all.stream().anyMatch(Attachment::judgesNextSwitch),
-                linked != null && linked.equals(status.judgedVersion()),
-                status.hasWithdrawn());
+                state.hasHook(),
+                linked != null && linked.equals(state.folder().record().judged()),
+                state.hasWithdrawn());
     }
 
     private static SubscriberReport reportOf(

@@ -6,7 +6,7 @@ import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.SymbolicLinks;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
-import dev.fileswarm.agent.fleet.subscription.FolderRecord.Version;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;

@@ -4,8 +4,9 @@ import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.fleet.subscription.state.FolderView;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -20,8 +21,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -216,14 +219,14 @@ final class SubscribedFolder implements AutoCloseable {
         return version.file() == null ? folder : folder.resolve(version.file());
     }
 
-    /** Whether {@code current} is this version, and its hook has succeeded. Its files may have changed since. */
-    boolean isLive(ArtifactVersion wanted) {
-        Optional<Long> number = Optional.of(wanted.number());
-        return number.equals(Optional.ofNullable(state.live()))
-                && number.equals(linkedVersion(path))
-                && state.find(wanted.number())
-                        .filter(version -> version.tree().equals(wanted.tree()) && Files.exists(current()))
-                        .isPresent();
+    FolderView view() {
+        Set<Long> kept = state.versions().stream()
+                .filter(version ->
+                        version.condition() == FolderRecord.Condition.COMPLETE && Files.exists(rootOf(version)))
+                .map(FolderRecord.Version::number)
+                .collect(Collectors.toSet());
+        return new FolderView(
+                state, linkedVersion(path).filter(_ -> Files.exists(current())).orElse(null), kept);
     }
 
     /** Points {@code current} at a version in one durable step, or removes it. Idempotent. */

@@ -307,18 +307,17 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
 
     private SubscriptionStatus statusOf(
             FolderWorker follower, SubscriptionList subscriptions, SubscriberProgress unassigned) {
-        FollowerStatus.Snapshot status = follower.snapshot();
-        Goal goal = status.goal();
+        WorkerStatus status = follower.status();
         SubscriberProgress withoutGoal = artifacts.grants().isRevoked(follower.reference())
                 ? SubscriberProgress.waiting(Reasons.noLongerReader(follower.reference()))
                 : unassigned;
         return subscriptions.status(
                 follower.subscription(),
                 follower.reference().name(),
-                goal == null ? null : goal.version().number(),
+                status.wantedVersion(),
                 status.readyVersion(),
-                goal == null && status.refused() == null ? withoutGoal : status.progress(),
-                status.leftovers(),
+                Objects.requireNonNullElse(status.progress(), withoutGoal),
+                follower.leftovers(),
                 follower instanceof Archiver archiver ? archiver.archivedVersions() : List.of(),
                 status.attachments());
     }

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.Subscription;
@@ -241,11 +242,11 @@ final class TrackerSync {
             }
         }
 
-        unassigned.forEach(follower -> follower.status().assign(null));
+        unassigned.forEach(follower -> follower.assign(null));
     }
 
     private void refuse(Follower follower, Assignment assignment, Advice reason) {
-        if (follower.status().refuse(assignment, reason))
+        if (follower.refuse(assignment, reason))
             notices.accept(Advice.of("refused an update of " + follower.reference() + ": ")
                     .and(reason));
     }

@@ -25,7 +25,7 @@ final class VersionDownloader implements KeptVersions.Downloader {
     static final FetchOptions IF_AVAILABLE = FetchOptions.givingUpAfter(10);
 
     private final ArtifactVersion version;
-    private final FollowerStatus status;
+    private final Activity activity;
     private final Semaphore slots;
     private final FetchOptions options;
     private final AtomicBoolean hasSlot = new AtomicBoolean();
@@ -38,9 +38,9 @@ final class VersionDownloader implements KeptVersions.Downloader {
      *
      * @param slots bounds the downloads of all subscriptions; one that has stalled gives up its slot
      */
-    VersionDownloader(ArtifactVersion version, FollowerStatus status, Semaphore slots, FetchOptions options) {
+    VersionDownloader(ArtifactVersion version, Activity activity, Semaphore slots, FetchOptions options) {
         this.version = version;
-        this.status = status;
+        this.activity = activity;
         this.slots = slots;
         this.options = options;
     }
@@ -56,25 +56,23 @@ final class VersionDownloader implements KeptVersions.Downloader {
             takeSlot();
             return task.run(listener);
         });
-        status.watchGoal(() -> {
-            if (!status.needs(version)) handle.cancel();
-        });
+        activity.onCancel(handle::cancel);
         try {
             return handle.await();
         } catch (InterruptedException e) {
             throw new CancellationException("the version is no longer wanted, or the agent stops");
         } catch (AgentException | IOException e) {
-            if (!status.needs(version)) throw new CancellationException("the version is no longer wanted");
+            if (activity.isCancelled()) throw new CancellationException("the version is no longer wanted");
             throw e;
         } finally {
             releaseSlot();
-            status.showStep(null);
+            activity.showStep(null);
         }
     }
 
     private void takeSlot() throws InterruptedException {
         if (!slots.tryAcquire()) {
-            status.showDownload(version, SubscriberProgress.QUEUED);
+            activity.showDownload(SubscriberProgress.QUEUED);
             slots.acquire();
         }
         hasSlot.set(true);
@@ -87,9 +85,9 @@ final class VersionDownloader implements KeptVersions.Downloader {
     }
 
     private void on(AgentEvent event) {
-        if (event instanceof AgentEvent.Imported(long bytes)) status.countImported(version, bytes);
+        if (event instanceof AgentEvent.Imported(long bytes)) activity.countImported(bytes);
         if (event instanceof AgentEvent.Hashing || event instanceof AgentEvent.Progress)
-            status.showStep(steps.follow(event));
+            activity.showStep(steps.follow(event));
         if (event instanceof AgentEvent.Hashing) {
             advancedNanos = System.nanoTime();
             show(State.DOWNLOADING, 0, null);
@@ -109,7 +107,6 @@ final class VersionDownloader implements KeptVersions.Downloader {
     /** The body is slightly larger than the files, because of its padding. */
     private void show(State state, long bytesPerSecond, @Nullable String reason) {
         long shownBytes = Math.min(doneBytes, version.size());
-        status.showDownload(
-                version, new SubscriberProgress(state, shownBytes, version.size(), bytesPerSecond, 0, reason));
+        activity.showDownload(new SubscriberProgress(state, shownBytes, version.size(), bytesPerSecond, 0, reason));
     }
 }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
 import java.io.IOException;

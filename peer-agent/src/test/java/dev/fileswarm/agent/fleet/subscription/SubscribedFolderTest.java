@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

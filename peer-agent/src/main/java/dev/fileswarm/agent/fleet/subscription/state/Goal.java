@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.fleet.subscription;
+package dev.fileswarm.agent.fleet.subscription.state;
 
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Assignment;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes those of the move
  * @param fallback the signed last good version, if this machine may need it before the release; otherwise null
  */
-record Goal(
+public record Goal(
         ArtifactVersion version,
         long counter,
         int attempt,
@@ -24,7 +24,7 @@ record Goal(
         Map<String, String> attributes,
         @Nullable ArtifactVersion fallback) {
 
-    static Goal of(Assignment assignment, ArtifactVersion version, @Nullable ArtifactVersion fallback) {
+    public static Goal of(Assignment assignment, ArtifactVersion version, @Nullable ArtifactVersion fallback) {
         return new Goal(
                 version,
                 assignment.move().counter(),
@@ -35,17 +35,12 @@ record Goal(
                 fallback);
     }
 
-    /** A goal that nothing holds back. */
-    static Goal released(ArtifactVersion version, long counter) {
-        return new Goal(version, counter, 0, /* maySwitch= */ true, "released", Map.of(), null);
-    }
-
     boolean isHalted() {
         return phase.equals("halted");
     }
 
     /** Whether the rollout stands still until a person acts. */
-    boolean isHeld() {
+    public boolean isHeld() {
         return isHalted() || phase.equals("paused");
     }
 
@@ -79,12 +74,11 @@ record Goal(
                 && (version.number() < target || (isRollback() && version.number() != target));
     }
 
-    /** The try with which a machine starts on the fallback. Its counter is negated, so that its failure never counts for the move. */
-    Goal startingWith(ArtifactVersion lastGood) {
-        return new Goal(lastGood, -counter, attempt, /* maySwitch= */ true, phase, attributes, null);
+    boolean halts(FolderRecord.Switch change) {
+        return isHalted() && change.version() == version.number();
     }
 
-    boolean isSameTry(Goal other) {
+    public boolean isSameTry(Goal other) {
         return counter == other.counter && attempt == other.attempt;
     }
 

@@ -1,9 +1,8 @@
-package dev.fileswarm.agent.fleet.subscription;
+package dev.fileswarm.agent.fleet.subscription.state;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.EarlierWording;
-import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.tracker.SubscriberReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param pending a switch that has begun and whose hook has not ended; null for none
  * @param judged in an attachable folder, the version of the last successful switch if a hook accepted it; otherwise null
  */
-record FolderRecord(
+public record FolderRecord(
         int format,
         String artifact,
         List<Version> versions,
@@ -30,10 +29,10 @@ record FolderRecord(
         @Nullable Switch pending,
         @Nullable Failure failure,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long judged) {
-    static final int FORMAT = 1;
+    public static final int FORMAT = 1;
 
     /** How much of a version is on disk. */
-    enum Condition {
+    public enum Condition {
         INCOMPLETE,
         COMPLETE,
         /** Retention has deleted the version's own files, and others are left in its folder. */
@@ -46,7 +45,7 @@ record FolderRecord(
      * @param file the name of the only file of a single-file artifact; null for a folder
      * @param scopeId null for a public version
      */
-    record Version(
+    public record Version(
             long number,
             String tree,
             String body,
@@ -55,7 +54,7 @@ record FolderRecord(
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String scopeId) {
-        Version in(Condition next) {
+        public Version in(Condition next) {
             return new Version(number, tree, body, file, next, scopeId);
         }
     }
@@ -66,7 +65,7 @@ record FolderRecord(
      * @param isRevert whether it undoes a switch whose hook has failed
      * @param wasResumed true once its hook has been interrupted and started again; otherwise null
      */
-    record Switch(
+    public record Switch(
             @Nullable Long from,
             @Nullable Long to,
             long counter,
@@ -75,6 +74,11 @@ record FolderRecord(
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Boolean wasResumed) {
+        /** The version that the switch leads to, which it must have. */
+        public long version() {
+            return Objects.requireNonNull(to);
+        }
+
         Switch reverted() {
             return new Switch(to, from, counter, attempt, /* isRevert= */ true, null);
         }
@@ -84,7 +88,7 @@ record FolderRecord(
         }
 
         /** Whether {@code current} was at the version already, and only the hook is due. */
-        boolean keepsLink() {
+        public boolean keepsLink() {
             return Objects.equals(from, to);
         }
     }
@@ -96,7 +100,7 @@ record FolderRecord(
      * @param commands those that the reason names
      * @param fatal true if the version may have killed the agent; otherwise null
      */
-    record Failure(
+    public record Failure(
             long counter,
             int attempt,
             int settings,
@@ -105,16 +109,27 @@ record FolderRecord(
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Boolean fatal) {
-        Failure {
+        public Failure {
             if (commands == null) commands = EarlierWording.commandsIn(reason);
         }
 
-        static Failure of(long counter, int attempt, Subscription subscription, Advice reason) {
-            return new Failure(counter, attempt, hash(subscription), reason.text(), reason.commands(), null);
+        public static Failure of(Goal goal, Setup setup, Advice reason) {
+            return new Failure(
+                    goal.counter(), goal.attempt(), setup.settings(), reason.text(), reason.commands(), null);
         }
 
-        Failure followedBy(String more) {
-            return new Failure(counter, attempt, settings, reason + ";\n" + more, commands, fatal);
+        public static Failure of(Switch change, Setup setup, String problem) {
+            return new Failure(change.counter(), change.attempt(), setup.settings(), problem, List.of(), null);
+        }
+
+        Failure withFailedRevert(String problem) {
+            return new Failure(
+                    counter,
+                    attempt,
+                    settings,
+                    reason + ";\n" + SubscriberReport.REVERT_MARKER + ", " + problem,
+                    commands,
+                    fatal);
         }
 
         Failure asFatal() {
@@ -126,45 +141,37 @@ record FolderRecord(
             return reason.contains("\n" + SubscriberReport.REVERT_MARKER);
         }
 
-        Advice explanation() {
+        public Advice explanation() {
             return new Advice(Advice.Kind.GENERAL, reason, commands);
         }
 
-        boolean holdsFor(Goal goal, Subscription subscription) {
-            return counter == goal.counter() && attempt == goal.attempt() && settings == hash(subscription);
-        }
-
-        private static int hash(Subscription subscription) {
-            return Objects.hash(
-                    subscription.onUpdate(),
-                    subscription.hookTimeoutSeconds(),
-                    subscription.maxBytes(),
-                    subscription.outsideLinks());
+        boolean holdsFor(long move, int retries, Setup setup) {
+            return counter == move && attempt == retries && settings == setup.settings();
         }
     }
 
-    FolderRecord {
+    public FolderRecord {
         Objects.requireNonNull(artifact);
         versions = List.copyOf(versions);
     }
 
-    static FolderRecord empty(String artifact) {
+    public static FolderRecord empty(String artifact) {
         return new FolderRecord(FORMAT, artifact, List.of(), null, null, null, null);
     }
 
-    Optional<Version> find(long number) {
+    public Optional<Version> find(long number) {
         return versions.stream().filter(version -> version.number() == number).findFirst();
     }
 
     /** Replaces the entry of a version in place, or adds it at the end. */
-    FolderRecord with(Version version) {
+    public FolderRecord with(Version version) {
         List<Version> changed = new ArrayList<>(versions);
         if (find(version.number()).isEmpty()) changed.add(version);
         changed.replaceAll(other -> other.number() == version.number() ? version : other);
         return new FolderRecord(format, artifact, changed, live, pending, failure, judged);
     }
 
-    FolderRecord without(long number) {
+    public FolderRecord without(long number) {
         List<Version> rest =
                 versions.stream().filter(version -> version.number() != number).toList();
         return new FolderRecord(format, artifact, rest, live, pending, failure, judged);
@@ -179,7 +186,7 @@ record FolderRecord(
     }
 
     /** Ends the pending switch at a version. */
-    FolderRecord liveAt(@Nullable Long number) {
+    public FolderRecord liveAt(@Nullable Long number) {
         List<Version> byRecency = versions.stream()
                 .sorted(Comparator.comparing(version -> !Objects.equals(version.number(), number)))
                 .toList();
@@ -187,7 +194,7 @@ record FolderRecord(
     }
 
     /** An archive has no live version. Its newest comes first, since the next download shares files with that one. */
-    FolderRecord archived() {
+    public FolderRecord archived() {
         return new FolderRecord(
                 format,
                 artifact,
@@ -215,12 +222,12 @@ record FolderRecord(
                 : next.switching(new Switch(null, live, kept.counter(), kept.attempt(), /* isRevert= */ true, null));
     }
 
-    FolderRecord failed(@Nullable Failure newFailure) {
+    public FolderRecord failed(@Nullable Failure newFailure) {
         return new FolderRecord(format, artifact, versions, live, pending, newFailure, judged);
     }
 
     /** The versions that retention removes: all but the live one, the wanted ones, and the first {@code keep} complete ones. */
-    List<Version> surplus(int keep, Set<Long> wanted) {
+    public List<Version> surplus(int keep, Set<Long> wanted) {
         List<Version> kept = versions.stream()
                 .filter(version -> version.condition() == Condition.COMPLETE)
                 .limit(keep)

@@ -1,0 +1,24 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.SubscriberProgress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the user sees of a worker.
+ *
+ * @param wantedVersion null while the tag is unknown
+ * @param progress null while the tracker has assigned nothing
+ * @param readyVersion the earlier version with which the machine is ready until it has the wanted one
+ */
+record WorkerStatus(
+        @Nullable Long wantedVersion,
+        @Nullable SubscriberProgress progress,
+        @Nullable Long readyVersion,
+        List<Attachment> attachments) {
+
+    boolean hasFailed() {
+        return progress != null && progress.state() == SubscriberProgress.State.FAILED;
+    }
+}

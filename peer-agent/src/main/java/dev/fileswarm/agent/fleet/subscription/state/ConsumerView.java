@@ -1,0 +1,20 @@
+package dev.fileswarm.agent.fleet.subscription.state;
+
+import dev.fileswarm.agent.service.Attachment;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The programs that are attached to a folder.
+ *
+ * @param obstacle why one of them is not at the live version; null if all are
+ */
+public record ConsumerView(
+        List<Attachment> attachments, @Nullable Status obstacle) {
+
+    static final ConsumerView NONE = new ConsumerView(List.of(), null);
+
+    boolean hasHook() {
+        return attachments.stream().anyMatch(Attachment::judgesNextSwitch);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.fileswarm.agent.fleet.subscription.state;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.tracker.SubscriberReport;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** The sentences in which a subscriber tells its user what happens. No decision depends on them. */
+record Wording(Setup setup) {
+
+    static final String INTERRUPTED_TWICE =
+            "the hook was interrupted twice, so the version may have ended the agent or its machine; only rollout retry or other options try it again";
+
+    static String notRepeatedAfter(Goal goal) {
+        return "the hook was interrupted, and is not repeated after a " + (goal.isHalted() ? "halt" : "rollback");
+    }
+
+    static String cannotStartWith(ArtifactVersion lastGood, String reason) {
+        return "this machine cannot start with v" + lastGood.number() + ", the last good version: " + reason;
+    }
+
+    Advice problem(Advice reason) {
+        return Advice.of(setup.reference() + ": ").and(reason);
+    }
+
+    Advice resumed(long version) {
+        return Advice.of("the switch of " + current() + " to " + name(version) + " was interrupted, and is resumed");
+    }
+
+    Advice runningHook(long version) {
+        return Advice.of("running the hook for " + name(version) + " in " + folder());
+    }
+
+    Advice live(long version) {
+        return Advice.of(name(version) + " is live in " + current());
+    }
+
+    Advice updateFailed(long version, Advice reason) {
+        return Advice.of("the update of " + folder() + " to " + name(version) + " failed: ")
+                .and(reason);
+    }
+
+    Advice reverted(long version, @Nullable String problem) {
+        return Advice.of(current() + " is back at v" + version
+                + (problem == null ? "" : "; " + SubscriberReport.REVERT_MARKER + ", " + problem));
+    }
+
+    private String name(long version) {
+        return setup.reference().owner() + "/" + setup.reference().name() + ":v" + version;
+    }
+
+    private Path folder() {
+        return setup.subscription().folderOf(setup.reference().name());
+    }
+
+    private Path current() {
+        return folder().resolve("current");
+    }
+}

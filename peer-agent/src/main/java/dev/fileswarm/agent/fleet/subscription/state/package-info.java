@@ -1,0 +1,9 @@
+/**
+ * Decides what a subscriber does. {@link dev.fileswarm.agent.fleet.subscription.state.SubscriberMachine} has all transitions.
+ *
+ * <p>Pure: it has no clock, thread or I/O, so the tracker's tests run it in their simulation of rollouts.
+ */
+@NullMarked
+package dev.fileswarm.agent.fleet.subscription.state;
+
+import org.jspecify.annotations.NullMarked;

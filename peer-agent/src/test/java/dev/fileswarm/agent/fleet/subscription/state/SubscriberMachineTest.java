@@ -1,0 +1,124 @@
+package dev.fileswarm.agent.fleet.subscription.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.Subscription;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Single transitions. The tracker's {@code RolloutSimulationTest} runs whole rollouts. */
+class SubscriberMachineTest {
+
+    private static final Subscription PLAIN = Subscription.of("anna/app", "/srv/app");
+
+    private SubscriberState state;
+    private int reports;
+
+    @Test
+    void a_restoration_counts_as_waiting_only_after_an_attempt_has_failed() {
+        start(PLAIN, goal(1, "released"));
+        Event restoring = new Event.Progressed(Status.of(Cause.RESTORING, "v1 lacks a file"));
+
+        hear(restoring);
+        assertThat(state.status().cause()).isEqualTo(Cause.RESTORING);
+
+        hear(new Event.Examined(Status.of(Cause.MISSING_FILES, "v1 lacks a file")), new Event.Done());
+        open();
+        hear(restoring);
+        assertThat(state.status().cause()).isEqualTo(Cause.MISSING_FILES);
+    }
+
+    @Test
+    void an_update_asks_for_an_immediate_report_only_when_it_ends() {
+        start(PLAIN, goal(1, "released"));
+        reports = 0;
+
+        hear(new Event.Assigned(goal(2, "released")), new Event.Cancelled());
+        open();
+        hear(new Event.Progressed(Status.of(Cause.DOWNLOADING)), new Event.Examined(null), new Event.Done());
+        hear(new Event.HooksEnded(null, false), new Event.Done());
+        assertThat(reports).isZero();
+
+        hear(new Event.Examined(null), new Event.Done());
+        assertThat(reports).isOne();
+
+        open();
+        hear(new Event.Progressed(Status.of(Cause.RESTORING, "v2 lacks a file")));
+        assertThat(reports).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_canary_withdraws_only_before_its_switch_and_a_returning_hook_does_not_undo_that(boolean hasBegun) {
+        Event hooked =
+                new Event.ConsumersChanged(new ConsumerView(List.of(new Attachment("web", 1L, true, false)), null));
+        start(PLAIN.asAttachable(), goal(2, "canary"));
+        hear(hooked, new Event.Examined(null));
+        if (hasBegun) hear(new Event.Done());
+
+        hear(new Event.ConsumersChanged(ConsumerView.NONE), hooked);
+        if (!hasBegun) hear(new Event.Done());
+
+        assertThat(state.hasWithdrawn()).isEqualTo(!hasBegun);
+        assertThat(state.step() instanceof Step.Switching).isEqualTo(hasBegun);
+    }
+
+    @Test
+    void a_result_of_another_step_is_refused() {
+        start(PLAIN, goal(1, "released"));
+
+        assertThatIllegalStateException().isThrownBy(() -> hear(new Event.HooksEnded(null, true)));
+    }
+
+    private void start(Subscription subscription, Goal goal) {
+        state = SubscriberState.initial(new Setup(subscription, Reference.parse("anna/app")), false);
+        hear(new Event.Assigned(goal));
+        open();
+    }
+
+    private void open() {
+        hear(new Event.Done(), new Event.Opened(false, false));
+    }
+
+    private void hear(Event... events) {
+        for (Event event : events) {
+            SubscriberState former = state;
+            state = switch (event) {
+                case Event.Input input -> SubscriberMachine.observe(state, input);
+                case Event.Result result ->
+                    SubscriberMachine.advance(state, folderAfter(result), result)
+                            .state();
+            };
+            if (state.isNewsSince(former)) reports++;
+        }
+    }
+
+    private FolderView folderAfter(Event.Result result) {
+        FolderView folder = state.folder();
+        if (state.step() instanceof Step.InHook hook)
+            return new FolderView(folder.record(), hook.change().to(), folder.kept());
+        if (!(state.step() instanceof Step.Staging staging && result.equals(new Event.Examined(null)))) return folder;
+        FolderRecord record = folder.record()
+                .with(new FolderRecord.Version(
+                        staging.target().number(), "tree", "body", null, FolderRecord.Condition.COMPLETE, null));
+        return new FolderView(
+                record,
+                folder.linked(),
+                record.versions().stream().map(FolderRecord.Version::number).collect(Collectors.toSet()));
+    }
+
+    private static Goal goal(long number, String phase) {
+        ArtifactVersion version =
+                new ArtifactVersion("anna", "app", number, "tree", "body", 3, 1, Instant.EPOCH, "", Map.of(), null);
+        return new Goal(version, number, 0, true, phase, Map.of(), null);
+    }
+}
