@@ -15116,6 +15116,13 @@ components:
           description: The assignment's attempt.
           maximum: 2147483647
           minimum: 0
+        blocked:
+          type:
+          - boolean
+          - "null"
+          description: "Whether a `waiting` subscriber waits for something outside\
+            \ the rollout, such as a source or its disk. If absent, a `reason` means\
+            \ that it does. Needs the feature `report-flags`."
         bytesDone:
           type:
           - integer
@@ -15153,6 +15160,12 @@ components:
           format: int64
           maximum: 9007199254740991
           minimum: 0
+        confirmed:
+          type:
+          - boolean
+          - "null"
+          description: "False if the subscriber's hook has not succeeded for `liveVersion`,\
+            \ or has failed since. Needs the feature `report-flags`."
         counter:
           type: integer
           format: int64

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param bytesImported what came from other sites
  * @param step the local work that is under way
  * @param attachments null unless the subscription is attachable
+ * @param blocked whether a waiting subscriber waits for something outside the rollout, such as a source or its disk. A tracker that
+ *     is not told takes any {@code reason} to mean that
+ * @param confirmed false if the subscriber's hook has not succeeded for {@code liveVersion}, or has failed since
  */
 @NullMarked
 public record SubscriberReport(
@@ -33,7 +36,9 @@ public record SubscriberReport(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long highestVersion,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long bytesImported,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepProgress step,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Attachments attachments) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Attachments attachments,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean blocked,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean confirmed) {
     /** The tracker's limit, in characters. */
     public static final int MAX_REASON_LENGTH = 2_000;
 
@@ -69,6 +74,8 @@ public record SubscriberReport(
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 
@@ -94,6 +101,31 @@ public record SubscriberReport(
                 highestVersion,
                 bytesImported,
                 step,
-                attachments);
+                attachments,
+                blocked,
+                confirmed);
+    }
+
+    /** Sets the fields of {@link TrackerFeature#REPORT_FLAGS}. */
+    public SubscriberReport withFlags(@Nullable Boolean blocked, @Nullable Boolean confirmed) {
+        return new SubscriberReport(
+                owner,
+                name,
+                tag,
+                counter,
+                attempt,
+                state,
+                liveVersion,
+                bytesDone,
+                bytesTotal,
+                bytesPerSecond,
+                bytesReceived,
+                reason,
+                highestVersion,
+                bytesImported,
+                step,
+                attachments,
+                blocked,
+                confirmed);
     }
 }

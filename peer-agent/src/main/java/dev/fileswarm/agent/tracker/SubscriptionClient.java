@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tracker;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -14,8 +15,12 @@ import tools.jackson.databind.JavaType;
 public final class SubscriptionClient {
     private static final int MAX_REPORTS = 100;
     private static final JavaType ASSIGNMENTS = Json.type(Page.class, Assignment.class);
+    private static final Duration FEATURE_LIFETIME = Duration.ofMinutes(1);
 
     private final TrackerClient tracker;
+    private volatile @Nullable Support flagSupport;
+
+    private record Support(boolean isListed, long askedAtNanos) {}
 
     private record Items<T>(List<T> items) {}
 
@@ -63,6 +68,8 @@ public final class SubscriptionClient {
                 && tracker.supports(TrackerFeature.HIGHEST_VERSION);
         boolean takesSteps =
                 reports.stream().anyMatch(report -> report.step() != null) && tracker.supports(TrackerFeature.STEPS);
+        boolean takesFlags = reports.stream().anyMatch(report -> report.blocked() != null || report.confirmed() != null)
+                && takesFlags();
         boolean hasSite = tracker.site().isPresent();
         try {
             send(reports.stream()
@@ -71,14 +78,27 @@ public final class SubscriptionClient {
                             hasSite ? report.bytesImported() : null,
                             takesSteps ? report.step() : null,
                             report.attachments()))
+                    .map(report -> takesFlags ? report : report.withFlags(null, null))
                     .toList());
         } catch (TrackerProblemException e) {
             // During an upgrade, two requests may reach trackers of different releases.
             if (!e.is(ProblemCode.UNKNOWN_FIELD)) throw e;
+            flagSupport = null;
             send(reports.stream()
-                    .map(report -> report.withOptional(null, null, null, report.attachments()))
+                    .map(report -> report.withOptional(null, null, null, report.attachments())
+                            .withFlags(null, null))
                     .toList());
         }
+    }
+
+    /** Every report has flags, so asking each time would double a fleet's requests. */
+    private boolean takesFlags() throws TrackerException {
+        Support known = flagSupport;
+        if (known == null || System.nanoTime() - known.askedAtNanos() > FEATURE_LIFETIME.toNanos()) {
+            known = new Support(tracker.supports(TrackerFeature.REPORT_FLAGS), System.nanoTime());
+            flagSupport = known;
+        }
+        return known.isListed();
     }
 
     private void send(List<SubscriberReport> reports) throws TrackerException {

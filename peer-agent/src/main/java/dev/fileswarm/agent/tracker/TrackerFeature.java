@@ -34,6 +34,9 @@ public enum TrackerFeature {
     /** A subscriber's report takes the progress of local work. */
     STEPS("steps"),
 
+    /** A subscriber's report takes {@code blocked} and {@code confirmed}. */
+    REPORT_FLAGS("report-flags"),
+
     /** A subscriber's report takes the highest version number that it has verified. */
     HIGHEST_VERSION("highest-version");
 

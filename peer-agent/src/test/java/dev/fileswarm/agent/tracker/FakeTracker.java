@@ -348,7 +348,7 @@ public final class FakeTracker implements AutoCloseable {
             case "DELETE artifacts" -> artifacts.remove(own(request, path.get(1)), path, request.getUrl());
             case "PUT subscriptions" -> assignments.subscribe(signedIn(request).name, body);
             case "GET assignments" -> page(request.getUrl(), assignments.list());
-            case "POST subscriber-reports" -> assignments.report(body);
+            case "POST subscriber-reports" -> assignments.report(body, features.contains(TrackerFeature.REPORT_FLAGS));
             case "GET rollouts" -> rollouts.get(request.getUrl(), path);
             case "POST rollouts" -> rollouts.retry(path);
             case "GET messages" -> page(request.getUrl(), people.inbox(signedIn(request).name));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.base.model.AgentVersion;
+import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerName;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class TrackerFeatureTest {
     private static final PeerName ANNA = new PeerName("anna");
+    private static final List<SubscriberReport> FLAGGED = List.of(
+            new SubscriberReport(ANNA, new ArtifactName("model"), "latest", 1, 0, "waiting", 1L, 0, 0, 0, 0, null)
+                    .withFlags(true, false));
     private static final CallPolicy ONE_TRY =
             new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(30), Duration.ofSeconds(30));
 
@@ -64,6 +68,34 @@ class TrackerFeatureTest {
         first.features = Set.of(AGENT_VERSION);
         signOn.signIn(ANNA, SignOn.ListenPorts.NONE);
         assertThat(first.peer("anna").agentVersion).isEqualTo(AgentVersion.CURRENT);
+    }
+
+    @Test
+    void a_tracker_without_the_feature_is_never_sent_the_flags_of_a_report() throws TrackerException {
+        first.features = Set.of();
+        client.useToken(signOn.register(ANNA, SignOn.ListenPorts.NONE, null).token());
+
+        client.subscriptions().report(FLAGGED);
+
+        assertThat(first.requests()).containsOnlyOnce("POST /api/v1/subscriber-reports");
+        assertThat(first.assignments.lastReport()).containsKey("state").doesNotContainKeys("blocked", "confirmed");
+    }
+
+    @Test
+    void flags_cost_no_request_for_each_report_and_are_dropped_after_a_downgrade() throws TrackerException {
+        client.useToken(signOn.register(ANNA, SignOn.ListenPorts.NONE, null).token());
+        SubscriptionClient subscriber = client.subscriptions();
+        subscriber.report(FLAGGED);
+        subscriber.report(FLAGGED);
+        assertThat(first.requests()).containsOnlyOnce("GET /api/v1/tracker");
+        assertThat(first.assignments.lastReport())
+                .containsEntry("blocked", true)
+                .containsEntry("confirmed", false);
+
+        first.features = Set.of();
+        subscriber.report(FLAGGED);
+
+        assertThat(first.assignments.lastReport()).doesNotContainKeys("blocked", "confirmed");
     }
 
     @Test

@@ -23,7 +23,8 @@ final class Features {
             "sites",
             "steps",
             "archives",
-            "attachable");
+            "attachable",
+            "report-flags");
 
     static final String DESCRIPTION =
             "The optional parts of the API that this tracker implements. Send a field that belongs to"

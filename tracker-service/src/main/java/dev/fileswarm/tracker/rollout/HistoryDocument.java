@@ -79,6 +79,7 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
      * the hook runs, and a subscriber reports a later move as waiting while that hook is still running.
      */
     private static boolean runs(Report report, long number, boolean isAboutVersion) {
+        if (report.isUnconfirmed()) return false;
         boolean isLinked = Objects.equals(report.liveVersion(), number);
         if (!isAboutVersion) return isLinked && report.state() != SubscriberState.WAITING;
         return report.state() == SubscriberState.LIVE || (isLinked && report.state() == SubscriberState.FAILED);

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  *
  * @param name in lower case
  * @param state its last report for this rollout and attempt, whether or not it is online
- * @param blocked whether it is waiting and has said for what, such as a source or its disk
+ * @param blocked whether it waits for something outside the rollout, such as a source or its disk
  * @param runsThirdVersion whether it runs a version other than the move's and its {@code previous}
  */
 record Participant(

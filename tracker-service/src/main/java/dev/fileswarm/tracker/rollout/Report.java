@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the attempt that a failure refers to
  * @param highestVersion the highest version number that the subscriber has verified
  * @param bytesImported what came from other sites
+ * @param blocked see {@link #isBlocked}; null from an agent before 0.5.0
+ * @param confirmed see {@link #isUnconfirmed}; null from an agent before 0.5.0
  */
 record Report(
         long counter,
@@ -23,7 +26,9 @@ record Report(
         @Nullable Long highestVersion,
         @Nullable Long bytesImported,
         @Nullable Step step,
-        @Nullable Attachments attachments) {
+        @Nullable Attachments attachments,
+        @Nullable Boolean blocked,
+        @Nullable Boolean confirmed) {
 
     /** The report of a subscriber that has said nothing about a rollout yet. */
     static Report waiting(RolloutDocument rollout, @Nullable Long liveVersion) {
@@ -32,6 +37,8 @@ record Report(
                 rollout.attempt(),
                 SubscriberState.WAITING,
                 liveVersion,
+                null,
+                null,
                 null,
                 null,
                 null,
@@ -58,6 +65,8 @@ record Report(
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 
@@ -66,6 +75,23 @@ record Report(
         boolean isOutdated =
                 counter != rollout.counter() || (state == SubscriberState.FAILED && attempt != rollout.attempt());
         return isOutdated ? waiting(rollout, liveVersion) : this;
+    }
+
+    /** Whether it waits for something outside the rollout, such as a source or its disk. Earlier agents say so by giving a reason. */
+    boolean isBlocked() {
+        return state == SubscriberState.WAITING && (blocked == null ? reason != null : blocked);
+    }
+
+    /** Whether it says that its hook has not succeeded for {@code liveVersion}, or has failed since. */
+    boolean isUnconfirmed() {
+        return Boolean.FALSE.equals(confirmed);
+    }
+
+    /** Whether two reports of one state mean the same for the rollout and for the tag's history. */
+    boolean hasSameEffect(Report other) {
+        return isBlocked() == other.isBlocked()
+                && isUnconfirmed() == other.isUnconfirmed()
+                && Objects.equals(attachments, other.attachments);
     }
 
     boolean hasSameState(Report other) {

@@ -36,6 +36,8 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 .append("reason", report.reason())
                 .append("highestVersion", report.highestVersion())
                 .append("bytesImported", report.bytesImported())
+                .append("blocked", report.blocked())
+                .append("confirmed", report.confirmed())
                 .append("step", report.step() == null ? null : report.step().toBson())
                 .append(
                         "attachments",
@@ -60,7 +62,9 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 bson.getLong("highestVersion"),
                 bson.getLong("bytesImported"),
                 bson.get("step") instanceof Document step ? Step.of(step) : null,
-                bson.get("attachments") instanceof Document attachments ? Attachments.of(attachments) : null);
+                bson.get("attachments") instanceof Document attachments ? Attachments.of(attachments) : null,
+                bson.getBoolean("blocked"),
+                bson.getBoolean("confirmed"));
         return new ReportDocument(
                 bson.getString("rollout"),
                 bson.getString("member"),

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -89,7 +88,7 @@ class Reports {
             Report before = former.get(one.id());
             if (before == null || !before.hasSameState(one.report()))
                 metrics.reported(one.report().state());
-            else if (Objects.equals(before.attachments(), one.report().attachments())) continue;
+            else if (before.hasSameEffect(one.report())) continue;
             TagId tag = TagId.parse(one.rollout());
             pending.stateChanged(tag);
             if (backlog.isSmall(tag) || one.report().state() == SubscriberState.FAILED) urgent.add(tag);

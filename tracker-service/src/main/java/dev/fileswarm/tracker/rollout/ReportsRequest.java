@@ -76,7 +76,21 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
             Long bytesImported,
 
             @Valid @Nullable Step step,
-            @Valid @Nullable Attachments attachments) {
+            @Valid @Nullable Attachments attachments,
+
+            @Schema(
+                    description =
+                            "Whether a `waiting` subscriber waits for something outside the rollout, such as a source or its disk."
+                                    + " If absent, a `reason` means that it does. Needs the feature `report-flags`.")
+            @Nullable
+            Boolean blocked,
+
+            @Schema(
+                    description =
+                            "False if the subscriber's hook has not succeeded for `liveVersion`, or has failed since."
+                                    + " Needs the feature `report-flags`.")
+            @Nullable
+            Boolean confirmed) {
 
         Report report() {
 
@@ -93,7 +107,9 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
                     highestVersion,
                     bytesImported,
                     step,
-                    attachments);
+                    attachments,
+                    blocked,
+                    confirmed);
         }
     }
 

@@ -29,17 +29,15 @@ record Subscriber(
                     rollout, stored == null ? null : stored.report().liveVersion(), Audience.NEEDS_UPGRADE);
         if (stored == null) return Report.waiting(rollout, null);
         Report report = stored.report().in(rollout);
-        boolean isUnconfirmed =
+        boolean isUnchecked =
                 peer.online() && report.state() == SubscriberState.LIVE && report.attempt() != rollout.attempt();
-        return isUnconfirmed ? Report.waiting(rollout, report.liveVersion()) : report;
+        return isUnchecked ? Report.waiting(rollout, report.liveVersion()) : report;
     }
 
     Participant participantIn(RolloutDocument rollout, Strategy strategy, long version) {
         Report report = reportIn(rollout);
         Long runs = report.liveVersion();
-        boolean blocked = report.state() == SubscriberState.WAITING
-                && report.reason() != null
-                && report.attempt() == rollout.attempt();
+        boolean blocked = report.isBlocked() && report.attempt() == rollout.attempt();
         return new Participant(
                 key(),
                 presence(),

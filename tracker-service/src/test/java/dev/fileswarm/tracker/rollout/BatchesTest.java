@@ -141,6 +141,21 @@ class BatchesTest extends RolloutFixture {
     }
 
     @Test
+    void the_blocked_flag_overrides_the_reason_and_its_change_frees_a_place_at_once() {
+        stage(2, ONE_BY_ONE);
+        TestPeer finishing = onlyAdmitted();
+        fleet.remove(finishing);
+        rollout = start(2, Map.of("batch", "1", "rollback", "true"));
+        rollout.report(finishing, "waiting", "reason", "the hook is running", "blocked", false);
+        rollout.report(fleet.getFirst(), "staged");
+        assertThat(admitted()).isEmpty();
+
+        rollout.report(finishing, "waiting", "blocked", true);
+
+        assertThat(admitted()).isEqualTo(fleet);
+    }
+
+    @Test
     void a_halt_does_not_send_machines_on_another_version_to_the_previous_one() {
         subscribe(3);
         rollout = start(3, Map.of("canary", "1", "batch", "1", "previous", "1"));

@@ -63,6 +63,20 @@ class MoveHistoryTest extends RolloutFixture {
     }
 
     @Test
+    void a_subscriber_whose_hook_has_not_confirmed_its_version_does_not_run_it() {
+        TestPeer web = subscriber("web");
+        start(1, Map.of()).report(web, "failed", "liveVersion", 1, "confirmed", false);
+        assertThat(show(moves(), "live", "failed", "outcome")).containsExactly("0 1 failed");
+
+        TestRollout next = start(2, Map.of());
+        next.report(web, "staged", "liveVersion", 1, "confirmed", false);
+        assertThat(outcomes()).containsExactly("2 unfinished", "1 failed");
+
+        next.report(web, "staged", "liveVersion", 1, "confirmed", true);
+        assertThat(outcomes()).containsExactly("2 unfinished", "1 good");
+    }
+
+    @Test
     void a_failure_outlasts_its_subscriber_and_ends_with_a_successful_retry() {
         TestPeer web = subscriber("web");
         start(1, Map.of()).report(web, "failed");

@@ -182,7 +182,21 @@ class RolloutsTest extends RolloutFixture {
         TestPeer web = subscriber("web");
         TestRollout rollout = start(1, ONE_CANARY);
         Report live = new Report(
-                rollout.counter(), 0, SubscriberState.LIVE, 1L, null, null, null, null, null, null, null, null, null);
+                rollout.counter(),
+                0,
+                SubscriberState.LIVE,
+                1L,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
         String member = Membership.of(tracker().bean(Peers.class).known(PeerName.of(web.name())))
                 .text();
         tracker()
