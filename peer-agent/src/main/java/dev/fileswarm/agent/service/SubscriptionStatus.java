@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param artifact with its owner and tag; the subscription's own pattern while a wildcard covers nothing
  * @param folder the folder that holds {@code current}
  * @param liveVersion what {@code current} points to; null for nothing
+ * @param settledVersion where this agent's last switch has ended, which does not change while a hook runs; null for nowhere
  * @param wantedVersion what the tag points to; null while that is unknown
  * @param readyVersion the last good version, if the machine is ready with it until its turn in the rollout; otherwise null
  * @param leftovers old versions that retention has not removed
@@ -25,6 +26,7 @@ public record SubscriptionStatus(
         String artifact,
         String folder,
         @Nullable Long liveVersion,
+        @Nullable Long settledVersion,
         @Nullable Long wantedVersion,
         @Nullable Long readyVersion,
         SubscriberProgress progress,

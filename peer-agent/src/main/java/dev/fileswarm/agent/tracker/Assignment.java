@@ -17,18 +17,6 @@ public record Assignment(SignedTag move, String phase, int attempt, boolean mayS
         Required.field("phase", phase);
     }
 
-    public boolean halted() {
-        return phase.equals("halted");
-    }
-
-    public boolean released() {
-        return phase.equals("released");
-    }
-
-    public boolean paused() {
-        return phase.equals("paused");
-    }
-
     /** The tag that it is about. */
     public Reference reference() {
         return new Reference(move.version().owner(), move.version().name(), new Reference.Tag(move.name()));

@@ -33,7 +33,7 @@ public record SignedTag(
         return previousIn(attributes);
     }
 
-    static Optional<Reference.Version> previousIn(Map<String, String> attributes) {
+    public static Optional<Reference.Version> previousIn(Map<String, String> attributes) {
         return Optional.ofNullable(attributes.get(PREVIOUS))
                 .filter(number -> number.matches("[1-9][0-9]{0,14}"))
                 .map(number -> new Reference.Version(Long.parseLong(number)));

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.metrics;
 
-import dev.fileswarm.agent.fleet.subscription.LiveVersion;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -49,8 +49,7 @@ public final class AgentMetrics {
     /** The subscriptions that keep the agent from being ready. */
     List<SubscriptionStatus> withoutLiveVersion() throws AgentException, IOException {
         return agent.subscriptions().list().stream()
-                .filter(status -> !status.subscription().archive()
-                        && LiveVersion.of(status).isEmpty())
+                .filter(status -> !status.subscription().archive() && status.settledVersion() == null)
                 .toList();
     }
 
@@ -96,7 +95,7 @@ public final class AgentMetrics {
         for (SubscriptionStatus status : subscriptions) {
             Labels labels = Labels.of("artifact", status.artifact(), "folder", status.folder());
             boolean isArchive = status.subscription().archive();
-            if (!isArchive) live.put(labels, LiveVersion.of(status).orElse(0L));
+            if (!isArchive) live.put(labels, Objects.requireNonNullElse(status.settledVersion(), 0L));
             if (status.subscription().attachable())
                 attached.put(labels, (long) status.attachments().size());
             if (isArchive) {

@@ -94,6 +94,11 @@ abstract sealed class FolderWorker permits Follower, Archiver {
 
     abstract WorkerStatus status();
 
+    /** The version at which the last switch has ended. An archive has none. */
+    Optional<Long> settledVersion() {
+        return Optional.empty();
+    }
+
     /** The old versions that retention has had to leave. */
     List<Leftover> leftovers() {
         return leftovers;

@@ -6,16 +6,19 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.subscription.state.Action;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.Event;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.fleet.subscription.state.FolderView;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.fleet.subscription.state.Setup;
 import dev.fileswarm.agent.fleet.subscription.state.SubscriberMachine;
 import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
+import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.tracker.Assignment;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +50,8 @@ final class Follower extends FolderWorker {
     /** A retry clears the failure that the folder has recorded. */
     Follower(Subscription subscription, ArtifactName name, Context context, boolean isRetry) {
         super(subscription, name, context);
-        this.state = SubscriberState.initial(new Setup(subscription, reference), isRetry);
+        this.state = SubscriberState.initial(
+                new Setup(subscription, reference, context.artifacts().ownKey().toString()), isRetry);
         Consumers consumers = new Consumers(
                 subscription, reference, context, activity, view -> observe(new Event.ConsumersChanged(view)));
         this.performer = new Performer(this, context, consumers, this::isReported);
@@ -114,8 +118,20 @@ final class Follower extends FolderWorker {
         observe(new Event.Recheck());
     }
 
-    boolean lacksVersion() {
-        return context.known().isInherited(path) || LiveVersion.in(path).isEmpty();
+    @Override
+    Optional<Long> settledVersion() {
+        if (!Files.exists(path.resolve(SubscribedFolder.CURRENT))) return Optional.empty();
+        return snapshot()
+                .state()
+                .settledVersion(this::readRecord, context.known().isInherited(path));
+    }
+
+    private Optional<FolderRecord> readRecord() {
+        try {
+            return SubscribedFolder.read(path);
+        } catch (AgentException | IOException unreadable) {
+            return Optional.empty(); // the first pass reports the reason
+        }
     }
 
     void markReported(Snapshot acknowledged) {
@@ -125,10 +141,7 @@ final class Follower extends FolderWorker {
 
     private synchronized boolean isReported() {
         Snapshot known = reported;
-        return known != null
-                && known.refusal() == null
-                && Objects.equals(known.state().goal(), state.goal())
-                && known.state().status().equals(state.status());
+        return known != null && known.refusal() == null && state.isReportedBy(known.state());
     }
 
     synchronized Snapshot snapshot() {

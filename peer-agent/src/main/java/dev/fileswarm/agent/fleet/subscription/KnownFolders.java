@@ -63,9 +63,9 @@ final class KnownFolders {
         return inherited.contains(folder);
     }
 
-    /** Returns whether the folder was inherited until now. */
-    boolean adopt(Path folder) {
-        return inherited.remove(folder);
+    /** Notes that this home's hook has run in the folder. */
+    void adopt(Path folder) {
+        inherited.remove(folder);
     }
 
     /** Sets the folder up, unless it is known and may be a missing disk. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.subscription.state.Action;
@@ -84,12 +85,16 @@ final class Performer implements AutoCloseable {
             case Action.RunHooks hooks -> {
                 return runHooks(hooks.change());
             }
+            case Action.ReadHistory _ -> {
+                return readHistory();
+            }
             case Action.Close _ -> closeFolder();
             case Action.Sleep sleep -> activity.sleep(sleep.time());
             case Action.Prepare prepare -> prepare(prepare.version(), prepare.awaitsReport());
             case Action.Save save -> save(save.record(), save.isRequired());
             case Action.Link link -> folder().link(link.version());
-            case Action.Settle _ -> consumers.settle(folder());
+            case Action.MoveConsumers move -> consumers.runHooks(move.change());
+            case Action.Settle _ -> settle();
             case Action.TendCurrent tend -> tendCurrent(tend.goal());
             case Action.Prune prune -> worker.prune(versions(), prune.wanted());
             case Action.Notify notify -> context.notices().accept(notify.notice());
@@ -126,7 +131,7 @@ final class Performer implements AutoCloseable {
         boolean isIntact = lastGood != null
                 && folder().view().linksTo(lastGood)
                 && versions().isIntact(lastGood);
-        return new Event.Opened(context.known().adopt(worker.path()), isIntact);
+        return new Event.Opened(context.known().isInherited(worker.path()), isIntact);
     }
 
     private Event.Result stage(Target target, Set<Long> wanted)
@@ -158,6 +163,17 @@ final class Performer implements AutoCloseable {
             throw new CancellationException("the switch is no longer wanted");
         versions().sealBeforeSwitch(version);
         SubscribedFolder.requireUsable(worker.path(), folder().state().artifact()); // the download may have taken hours
+    }
+
+    private Event.Result readHistory() throws IOException {
+        Reference tag = worker.reference();
+        return new Event.HistoryRead(context.rollouts()
+                .history(Objects.requireNonNull(tag.owner()), tag.name(), (Reference.Tag) tag.selector()));
+    }
+
+    private void settle() throws IOException {
+        context.known().adopt(worker.path());
+        consumers.settle(folder());
     }
 
     private void save(FolderRecord record, boolean isRequired) throws IOException {

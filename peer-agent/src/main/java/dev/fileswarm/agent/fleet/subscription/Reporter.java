@@ -115,7 +115,10 @@ final class Reporter {
         return Optional.ofNullable(status.state().goal())
                 .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), linked, status.progress())
                         .withOptional(
-                                null, status.importedBytes(), status.progress().step(), attachments));
+                                null, status.importedBytes(), status.progress().step(), attachments)
+                        .withFlags(
+                                status.state().status().cause().isBlocking(),
+                                linked != null && status.state().isConfirmed(linked)));
     }
 
     private static @Nullable Attachments attachmentsOf(SubscriberState state, @Nullable Long linked) {
@@ -130,12 +133,7 @@ final class Reporter {
                         one.hasHook(),
                         one.hasFailed()))
                 .toList();
-        return new Attachments(
-                all.size(),
-                listed,
-                state.hasHook(),
-                linked != null && linked.equals(state.folder().record().judged()),
-                state.hasWithdrawn());
+        return new Attachments(all.size(), listed, state.hasHook(), state.isJudged(linked), state.hasWithdrawn());
     }
 
     private static SubscriberReport reportOf(

@@ -189,7 +189,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
             List<ArtifactName> names = Followers.knownArtifacts(subscription);
             if (names.isEmpty()) statuses.add(emptyStatus(subscription, idle));
             for (ArtifactName name : names)
-                statuses.add(status(subscription, name, null, null, idle, List.of(), List.of(), List.of()));
+                statuses.add(status(subscription, name, null, null, null, idle, List.of(), List.of(), List.of()));
         }
         return statuses;
     }
@@ -197,6 +197,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     SubscriptionStatus status(
             Subscription subscription,
             ArtifactName name,
+            @Nullable Long settled,
             @Nullable Long wanted,
             @Nullable Long ready,
             SubscriberProgress progress,
@@ -213,6 +214,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                         ? null
                         : SubscribedFolder.linkedVersion(subscription.folderOf(name))
                                 .orElse(null),
+                settled,
                 wanted,
                 ready,
                 progress,
@@ -229,6 +231,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 configured.contains(subscription),
                 subscription.reference(),
                 subscription.folder(),
+                null,
                 null,
                 null,
                 null,

@@ -314,6 +314,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         return subscriptions.status(
                 follower.subscription(),
                 follower.reference().name(),
+                follower.settledVersion().orElse(null),
                 status.wantedVersion(),
                 status.readyVersion(),
                 Objects.requireNonNullElse(status.progress(), withoutGoal),

@@ -204,7 +204,7 @@ final class TrackerSync {
         Map<Assignment, Advice> refused = new HashMap<>();
         for (Assignment assignment : assignments) {
             try {
-                tags.put(assignment.reference(), Goal.of(assignment, verify(assignment, stillVerified), null));
+                tags.put(assignment.reference(), Goal.of(assignment, verify(assignment, stillVerified)));
                 moves.put(assignment.reference(), assignment.move());
             } catch (AgentException e) {
                 if (e.kind() != AgentException.Kind.INTEGRITY)
@@ -252,13 +252,12 @@ final class TrackerSync {
     }
 
     private Goal goal(Assignment assignment, ArtifactVersion version, Follower follower) throws IOException {
-        boolean needsFallback =
-                assignment.halted() || assignment.paused() || (!assignment.released() && follower.lacksVersion());
-        Optional<Reference.Version> previous = assignment.move().previous().filter(_ -> needsFallback);
-        return Goal.of(
-                assignment,
-                version,
-                previous.isEmpty() ? null : resolve(follower.reference().withSelector(previous.get())));
+        Goal goal = Goal.of(assignment, version);
+        Optional<Long> needed = goal.neededFallback(follower.settledVersion().isEmpty());
+        ArtifactVersion fallback = needed.isEmpty()
+                ? null
+                : resolve(follower.reference().withSelector(new Reference.Version(needed.get())));
+        return fallback == null ? goal : goal.withFallback(fallback);
     }
 
     /** Returns null for a version that has been removed, or fails verification. The machine then stays as it is. */

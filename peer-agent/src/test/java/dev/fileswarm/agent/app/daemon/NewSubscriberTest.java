@@ -2,12 +2,11 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.fleet.subscription.LiveVersion;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import java.nio.file.Files;
-import java.util.Optional;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +22,7 @@ class NewSubscriberTest extends SubscriberFixture {
         tracker.assign(APP, phase, 0, false);
         subscribe(2, HOOK);
 
-        await(status -> LiveVersion.of(status).equals(Optional.of(1L)));
+        await(status -> Objects.equals(status.settledVersion(), 1L));
         tracker.assign(APP, "canary", 1, true);
         await(State.LIVE, 2);
         assertThat(hookRuns()).containsExactly("v1", "v2 v1");
@@ -67,7 +66,7 @@ class NewSubscriberTest extends SubscriberFixture {
         carla.subscribe(new Subscription(APP, into.toString(), 2, null, "false", 60, false));
         TestAgent.until("the failure", () -> carla.list().getFirst().progress().state() == State.FAILED);
         assertThat(current()).isEqualTo("one");
-        assertThat(LiveVersion.of(carla.list().getFirst())).isEmpty();
+        assertThat(carla.list().getFirst().settledVersion()).isNull();
 
         for (int keep = 2; keep <= 3; keep++) {
             carla.subscribe(new Subscription(APP, into.toString(), keep, null, HOOK, 60, false));

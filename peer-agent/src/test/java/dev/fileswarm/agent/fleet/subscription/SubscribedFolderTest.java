@@ -29,7 +29,9 @@ class SubscribedFolderTest {
         try (SubscribedFolder folder = SubscribedFolder.open(path.resolve("srv"), "anna/app")) {
             Folders.deleteRecursively(folder.path());
 
-            assertThatThrownBy(() -> folder.save(folder.state().liveAt(1L))).hasMessageContaining("no such file");
+            assertThatThrownBy(() -> folder.save(folder.state()
+                            .with(new FolderRecord.Version(1, "t", "b", null, FolderRecord.Condition.COMPLETE, null))))
+                    .hasMessageContaining("no such file");
             assertThat(path).isEmptyDirectory();
         }
     }

@@ -14,8 +14,10 @@ import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.WaitLimit;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,6 +32,9 @@ final class LiveWait {
     private final SubscriptionsService subscriptions;
     private final Subscription subscription;
     private final Output output;
+    /** By folder, the version that the tag pointed to when the wait began. */
+    private final Map<String, Long> firstWanted = new HashMap<>();
+
     private Advice lastReason = Advice.NONE;
 
     LiveWait(SubscriptionsService subscriptions, Subscription subscription, Output output) {
@@ -64,10 +69,12 @@ final class LiveWait {
                 List<SubscriptionStatus> all = subscriptions.list();
                 List<SubscriptionStatus> statuses = awaited(ownAmong(all));
                 statuses.forEach(LiveWait::requireNotFailed);
+                statuses.forEach(this::noteWanted);
                 Optional<SubscriptionStatus> pending = statuses.stream()
                         .filter(status -> status.progress().state() != State.LIVE
                                 && status.progress().state() != State.ARCHIVED
-                                && status.readyVersion() == null)
+                                && status.readyVersion() == null
+                                && !isOvertaken(status))
                         .findFirst();
                 if (pending.isEmpty()) {
                     statuses.forEach(this::tellLive);
@@ -83,6 +90,18 @@ final class LiveWait {
         } finally {
             output.progress("");
         }
+    }
+
+    private void noteWanted(SubscriptionStatus status) {
+        if (status.wantedVersion() != null) firstWanted.putIfAbsent(status.folder(), status.wantedVersion());
+    }
+
+    /** Whether the awaited version or a later one is live, and the next is on its way. The tag may always be ahead. */
+    private boolean isOvertaken(SubscriptionStatus status) {
+        Long settled = status.settledVersion();
+        Long wanted = status.wantedVersion();
+        if (settled == null || wanted == null || status.progress().state() != State.DOWNLOADING) return false;
+        return settled < wanted && settled >= firstWanted.getOrDefault(status.folder(), wanted);
     }
 
     /** A wildcard does not wait for an artifact that has been removed, unless it covers no other. */
@@ -145,6 +164,8 @@ final class LiveWait {
         if (status.progress().state() == State.FAILED)
             output.warn(Advice.of("that is the last good version; v" + status.wantedVersion() + " has failed here: ")
                     .and(status.progress().explanation()));
+        else if (isOvertaken(status))
+            output.note("the tag has moved on meanwhile, and v" + status.wantedVersion() + " follows");
         else if (status.progress().state() != State.LIVE)
             output.note(Advice.of("that is the last good version; v" + status.wantedVersion()
                             + " is not released yet, and follows in this machine's turn: ")

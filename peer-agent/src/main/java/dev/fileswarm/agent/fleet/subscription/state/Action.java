@@ -25,6 +25,9 @@ public sealed interface Action {
     /** Waits for reconnecting consumers and, if asked, until the tracker has the status. Then makes the version read-only. */
     record Prepare(long version, boolean awaitsReport) implements Action {}
 
+    /** Asks the tracker for the recent moves of the tag. Yields {@link Event.HistoryRead}. */
+    record ReadHistory() implements Action {}
+
     /** Makes the record durable. Only the failure of a required write ends the step. */
     record Save(FolderRecord record, boolean isRequired) implements Action {}
 
@@ -33,6 +36,9 @@ public sealed interface Action {
 
     /** Runs the subscription's own hook, and then the attached ones. Yields {@link Event.HooksEnded}. */
     record RunHooks(FolderRecord.Switch change) implements Action {}
+
+    /** Sends the attached consumers to a version, whether or not their hooks succeed. */
+    record MoveConsumers(FolderRecord.Switch change) implements Action {}
 
     /** Gives the record's live version to the consumers. */
     record Settle() implements Action {}

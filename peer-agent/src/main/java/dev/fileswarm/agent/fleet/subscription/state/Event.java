@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
+import dev.fileswarm.agent.tracker.TagHistory;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link SubscriberMachine} hears. */
@@ -42,6 +43,8 @@ public sealed interface Event {
      * @param isJudged whether one has succeeded
      */
     record HooksEnded(@Nullable String problem, boolean isJudged) implements Result {}
+
+    record HistoryRead(TagHistory history) implements Result {}
 
     record Cancelled() implements Result {}
 

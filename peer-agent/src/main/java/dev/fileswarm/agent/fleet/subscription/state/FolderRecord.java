@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param artifact {@code OWNER/NAME}
  * @param versions the most recently live first, then those that have never been live
- * @param live the version whose hook has succeeded last; null for none
+ * @param live the version at which the last switch has ended; null for none
  * @param pending a switch that has begun and whose hook has not ended; null for none
  * @param judged in an attachable folder, the version of the last successful switch if a hook accepted it; otherwise null
+ * @param agents null if a release before 0.5.0 has written the record
  */
 public record FolderRecord(
         int format,
@@ -28,7 +30,8 @@ public record FolderRecord(
         @Nullable Long live,
         @Nullable Switch pending,
         @Nullable Failure failure,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long judged) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long judged,
+        @Nullable Agents agents) {
     public static final int FORMAT = 1;
 
     /** How much of a version is on disk. */
@@ -64,6 +67,7 @@ public record FolderRecord(
      *
      * @param isRevert whether it undoes a switch whose hook has failed
      * @param wasResumed true once its hook has been interrupted and started again; otherwise null
+     * @param lastGood where {@code current} ends if the hook fails in both directions; null if that is unknown
      */
     public record Switch(
             @Nullable Long from,
@@ -73,18 +77,21 @@ public record FolderRecord(
             boolean isRevert,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Boolean wasResumed) {
+            Boolean wasResumed,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long lastGood) {
         /** The version that the switch leads to, which it must have. */
         public long version() {
             return Objects.requireNonNull(to);
         }
 
-        Switch reverted() {
-            return new Switch(to, from, counter, attempt, /* isRevert= */ true, null);
+        Switch revertedTo(@Nullable Long version) {
+            return new Switch(to, version, counter, attempt, /* isRevert= */ true, null, lastGood);
         }
 
         Switch resumed() {
-            return new Switch(from, to, counter, attempt, isRevert, /* wasResumed= */ true);
+            return new Switch(from, to, counter, attempt, isRevert, /* wasResumed= */ true, lastGood);
         }
 
         /** Whether {@code current} was at the version already, and only the hook is due. */
@@ -99,6 +106,7 @@ public record FolderRecord(
      * @param settings a hash of the subscription's settings, since new ones deserve a new try
      * @param commands those that the reason names
      * @param fatal true if the version may have killed the agent; otherwise null
+     * @param agent the agent whose hook has failed; null for another failure, and before 0.5.0
      */
     public record Failure(
             long counter,
@@ -108,18 +116,22 @@ public record FolderRecord(
             List<Advice.Command> commands,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Boolean fatal) {
+            Boolean fatal,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String agent) {
         public Failure {
             if (commands == null) commands = EarlierWording.commandsIn(reason);
         }
 
         public static Failure of(Goal goal, Setup setup, Advice reason) {
             return new Failure(
-                    goal.counter(), goal.attempt(), setup.settings(), reason.text(), reason.commands(), null);
+                    goal.counter(), goal.attempt(), setup.settings(), reason.text(), reason.commands(), null, null);
         }
 
         public static Failure of(Switch change, Setup setup, String problem) {
-            return new Failure(change.counter(), change.attempt(), setup.settings(), problem, List.of(), null);
+            return new Failure(
+                    change.counter(), change.attempt(), setup.settings(), problem, List.of(), null, setup.agent());
         }
 
         Failure withFailedRevert(String problem) {
@@ -129,24 +141,20 @@ public record FolderRecord(
                     settings,
                     reason + ";\n" + SubscriberReport.REVERT_MARKER + ", " + problem,
                     commands,
-                    fatal);
+                    fatal,
+                    agent);
         }
 
         Failure asFatal() {
-            return new Failure(counter, attempt, settings, reason, commands, /* fatal= */ true);
-        }
-
-        /** Whether the hook has also failed for the former version. */
-        boolean includesRevert() {
-            return reason.contains("\n" + SubscriberReport.REVERT_MARKER);
+            return new Failure(counter, attempt, settings, reason, commands, /* fatal= */ true, agent);
         }
 
         public Advice explanation() {
             return new Advice(Advice.Kind.GENERAL, reason, commands);
         }
 
-        boolean holdsFor(long move, int retries, Setup setup) {
-            return counter == move && attempt == retries && settings == setup.settings();
+        boolean isOfOtherAgent(Setup setup) {
+            return agent != null && !agent.equals(setup.agent());
         }
     }
 
@@ -156,7 +164,7 @@ public record FolderRecord(
     }
 
     public static FolderRecord empty(String artifact) {
-        return new FolderRecord(FORMAT, artifact, List.of(), null, null, null, null);
+        return new FolderRecord(FORMAT, artifact, List.of(), null, null, null, null, Agents.NONE);
     }
 
     public Optional<Version> find(long number) {
@@ -168,29 +176,40 @@ public record FolderRecord(
         List<Version> changed = new ArrayList<>(versions);
         if (find(version.number()).isEmpty()) changed.add(version);
         changed.replaceAll(other -> other.number() == version.number() ? version : other);
-        return new FolderRecord(format, artifact, changed, live, pending, failure, judged);
+        return new FolderRecord(format, artifact, changed, live, pending, failure, judged, agents);
     }
 
     public FolderRecord without(long number) {
         List<Version> rest =
                 versions.stream().filter(version -> version.number() != number).toList();
-        return new FolderRecord(format, artifact, rest, live, pending, failure, judged);
+        return new FolderRecord(format, artifact, rest, live, pending, failure, judged, agents);
     }
 
     FolderRecord withJudged(@Nullable Long number) {
-        return new FolderRecord(format, artifact, versions, live, pending, failure, number);
+        return new FolderRecord(format, artifact, versions, live, pending, failure, number, agents);
     }
 
-    FolderRecord switching(@Nullable Switch begun) {
-        return new FolderRecord(format, artifact, versions, live, begun, failure, judged);
+    FolderRecord switching(Switch begun, Setup setup) {
+        return new FolderRecord(
+                format,
+                artifact,
+                versions,
+                live,
+                begun,
+                failure,
+                judged,
+                knownAgents().switching(setup, begun));
     }
 
-    /** Ends the pending switch at a version. */
-    public FolderRecord liveAt(@Nullable Long number) {
+    FolderRecord withoutSwitch() {
+        return new FolderRecord(format, artifact, versions, live, null, failure, judged, agents);
+    }
+
+    private FolderRecord liveAt(@Nullable Long number) {
         List<Version> byRecency = versions.stream()
                 .sorted(Comparator.comparing(version -> !Objects.equals(version.number(), number)))
                 .toList();
-        return new FolderRecord(format, artifact, byRecency, number, null, failure, judged);
+        return new FolderRecord(format, artifact, byRecency, number, null, failure, judged, agents);
     }
 
     /** An archive has no live version. Its newest comes first, since the next download shares files with that one. */
@@ -204,7 +223,8 @@ public record FolderRecord(
                 null,
                 null,
                 null,
-                null);
+                null,
+                Agents.NONE);
     }
 
     /** Forgets the failure, except a fatal one: a container subscribes at each start, and would never leave its crash loop. */
@@ -212,18 +232,54 @@ public record FolderRecord(
         return failure != null && failure.fatal() != null ? this : failed(null);
     }
 
-    /** For a new home, whose hook has yet to run. An unfinished switch runs it anyway. */
-    FolderRecord adopted() {
-        if (pending != null) return this;
-        FolderRecord next = retried().liveAt(null);
-        Failure kept = next.failure();
-        return kept == null || live == null
-                ? next
-                : next.switching(new Switch(null, live, kept.counter(), kept.attempt(), /* isRevert= */ true, null));
+    public Agents knownAgents() {
+        return Objects.requireNonNullElse(agents, Agents.NONE);
     }
 
-    public FolderRecord failed(@Nullable Failure newFailure) {
-        return new FolderRecord(format, artifact, versions, live, pending, newFailure, judged);
+    FolderRecord withAgents(UnaryOperator<Agents> change) {
+        return new FolderRecord(
+                format, artifact, versions, live, pending, failure, judged, change.apply(knownAgents()));
+    }
+
+    /** Ends the pending switch at a version, with the verdict of the agent's hooks. */
+    FolderRecord settledAt(@Nullable Long number, Setup setup, boolean isConfirmed) {
+        FolderRecord settled = liveAt(number).withAgents(known -> known.withVerdict(setup, number, isConfirmed));
+        return isConfirmed ? settled : settled.withJudged(null);
+    }
+
+    /** The version that an agent's programs use. With a hook of its own, that is not always the folder's. */
+    Optional<Long> versionOf(Setup setup) {
+        return setup.hasOwnHook()
+                ? knownAgents().verdictOf(setup).map(Agents.Verdict::version)
+                : Optional.ofNullable(live);
+    }
+
+    /**
+     * The record as an agent takes it over at its start.
+     *
+     * @param isInherited whether the folder existed before the agent's home subscribed to it
+     */
+    FolderRecord adoptedBy(Setup setup, boolean isInherited) {
+        FolderRecord next = isInherited ? retried().withAgents(known -> known.without(setup)) : migrated(setup);
+        boolean replacesFailedAgent = failure != null
+                && failure.isOfOtherAgent(setup)
+                && failure.settings() != setup.settings()
+                && next.knownAgents().verdictOf(setup).isEmpty();
+        // A pending revert still needs its failure.
+        if (pending != null) next = next.failed(failure);
+        else if (replacesFailedAgent) next = next.failed(null);
+        return next.withAgents(known -> known.restarting(setup));
+    }
+
+    /** Earlier releases had one verdict for all agents, and recorded a failed revert only in the text of the reason. */
+    private FolderRecord migrated(Setup setup) {
+        if (agents != null) return this;
+        boolean hasFailedRevert = failure != null && failure.reason().contains("\n" + SubscriberReport.REVERT_MARKER);
+        return withAgents(known -> known.withVerdict(setup, live, pending == null && !hasFailedRevert));
+    }
+
+    FolderRecord failed(@Nullable Failure newFailure) {
+        return new FolderRecord(format, artifact, versions, live, pending, newFailure, judged, agents);
     }
 
     /** The versions that retention removes: all but the live one, the wanted ones, and the first {@code keep} complete ones. */

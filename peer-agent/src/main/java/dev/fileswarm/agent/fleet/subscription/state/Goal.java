@@ -1,10 +1,12 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
+import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SignedTag;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,7 @@ public record Goal(
         Map<String, String> attributes,
         @Nullable ArtifactVersion fallback) {
 
-    public static Goal of(Assignment assignment, ArtifactVersion version, @Nullable ArtifactVersion fallback) {
+    public static Goal of(Assignment assignment, ArtifactVersion version) {
         return new Goal(
                 version,
                 assignment.move().counter(),
@@ -32,7 +34,7 @@ public record Goal(
                 assignment.maySwitch(),
                 assignment.phase(),
                 assignment.move().attributes(),
-                fallback);
+                null);
     }
 
     boolean isHalted() {
@@ -50,11 +52,31 @@ public record Goal(
 
     /** Whether the rollout is not released, and this is its last good version. */
     boolean fallsBackTo(long number) {
-        return !phase.equals("released") && Long.toString(number).equals(attributes.get(SignedTag.PREVIOUS));
+        return !isReleased() && !isRollback() && previous().equals(Optional.of(number));
     }
 
-    boolean hasLastGoodVersion() {
-        return attributes.containsKey(SignedTag.PREVIOUS);
+    /** The last good version, if a machine may have to switch to it. In a rollback, {@code previous} is the version that it leaves. */
+    public Optional<Long> neededFallback(boolean lacksVersion) {
+        return previous().filter(_ -> !isRollback() && (isHeld() || (!isReleased() && lacksVersion)));
+    }
+
+    public Goal withFallback(ArtifactVersion lastGood) {
+        return new Goal(version, counter, attempt, maySwitch, phase, attributes, lastGood);
+    }
+
+    boolean isReleased() {
+        return phase.equals("released");
+    }
+
+    /** The tag's last good version before this move. */
+    Optional<Long> previous() {
+        return SignedTag.previousIn(attributes).map(Reference.Version::number);
+    }
+
+    /** The last good version for a machine that comes from the given one. In a rollback, that is the rollback's target. */
+    Optional<Long> lastGood(@Nullable Long from) {
+        boolean isUnmarkedRollback = previous().isEmpty() && from != null && version.number() < from;
+        return isRollback() || isUnmarkedRollback ? Optional.of(version.number()) : previous();
     }
 
     boolean isInBatches() {

@@ -4,8 +4,12 @@ import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.Subscription;
 import java.util.Objects;
 
-/** What stays the same while a subscriber runs. */
-public record Setup(Subscription subscription, Reference reference) {
+/**
+ * What stays the same while a subscriber runs.
+ *
+ * @param agent tells this agent from others that use the folder
+ */
+public record Setup(Subscription subscription, Reference reference, String agent) {
 
     boolean hasOwnHook() {
         return subscription.onUpdate() != null;

@@ -21,9 +21,13 @@ public sealed interface Step {
 
     record Preparing(Target target) implements Step {}
 
+    record Confirming(Target target) implements Step {}
+
     record Switching(Switch change) implements InHook {}
 
     record Reverting(Switch change, FolderRecord.Failure failure) implements InHook {}
+
+    record Parking(Switch change, FolderRecord.Failure failure) implements InHook {}
 
     record Settling() implements Step {}
 

@@ -5,12 +5,16 @@ import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Failure;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Switch;
 import dev.fileswarm.agent.fleet.subscription.state.Target.Purpose;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.tracker.TagHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +27,11 @@ import org.jspecify.annotations.Nullable;
  * Opening     locks and reads the folder                       a step of an interrupted switch; otherwise the plan
  * Recovering  waits briefly for the goal                       Switching; Reverting if the hook must not run again
  * Staging     downloads or verifies a version                  Preparing in the machine's turn; otherwise Tidying
- * Preparing   waits for consumers, and for a canary's report   Switching
+ * Preparing   waits for consumers, and for a canary's report   Switching; Confirming for a superseded version
+ * Confirming  asks the tracker whether that was released       Switching if so; otherwise Tidying
  * Switching   records the switch, moves the link, runs hooks   Settling; Reverting if a hook fails
- * Reverting   does the same for the former version             Settling
+ * Reverting   does the same for the former version             Settling; Parking if a hook fails again
+ * Parking     moves the link to the last good version          Settling
  * Settling    records the outcome, and tells the consumers     the plan
  * Checking    compares the live version with its index         Tidying
  * Tidying     deletes old versions                             Idle
@@ -93,11 +99,11 @@ public final class SubscriberMachine {
         return switch (state.step()) {
             case Step.Idle _, Step.Tidying _ -> state.memory().isDue();
             case Step.Recovering _ -> goal != null;
-            case Step.Staging(Target target) -> goal == null || !goal.needs(target.version());
+            case Step.Staging(Target target) -> !state.wants(target);
             case Step.Preparing(Target target) -> !state.maySwitchTo(target);
             case Step.Switching(Switch change) -> goal != null && goal.undoes(change);
             case Step.Checking(ArtifactVersion live) -> state.memory().isDue() && (goal == null || !goal.needs(live));
-            case Step.Opening _, Step.Reverting _, Step.Settling _ -> false;
+            case Step.Opening _, Step.Confirming _, Step.Reverting _, Step.Parking _, Step.Settling _ -> false;
         };
     }
 
@@ -108,11 +114,13 @@ public final class SubscriberMachine {
             case Step.Recovering step when result instanceof Event.Done -> repeatHook(step.change());
             case Step.Staging step
             when result instanceof Event.Examined files -> afterStaging(step.target(), files.defect());
-            case Step.Preparing step when result instanceof Event.Done -> beginSwitch(step.target());
+            case Step.Preparing step when result instanceof Event.Done -> afterPreparing(step.target());
+            case Step.Confirming step
+            when result instanceof Event.HistoryRead read -> afterConfirming(step.target(), read.history());
             case Step.Switching step when result instanceof Event.HooksEnded hooks -> afterSwitch(step.change(), hooks);
             case Step.Reverting step
-            when result instanceof Event.HooksEnded hooks ->
-                afterRevert(step.change(), step.failure(), hooks.problem());
+            when result instanceof Event.HooksEnded hooks -> afterRevert(step.change(), step.failure(), hooks);
+            case Step.Parking step when result instanceof Event.Done -> afterParking(step.change(), step.failure());
             case Step.Settling _ when result instanceof Event.Done -> plan();
             case Step.Checking _ when result instanceof Event.Examined files -> afterCheck(files.defect());
             case Step.Tidying _ when result instanceof Event.Done -> rest();
@@ -132,6 +140,20 @@ public final class SubscriberMachine {
         } else if (!next.isCanary()) {
             state = state.with(state.thisTry().with(Try.Turn.OPEN));
         }
+        if (next == null) return;
+        if (state.step() instanceof Step.Staging(Target target)) state = retargeted(target, next, Step.Staging::new);
+        if (state.step() instanceof Step.Preparing(Target target) && !next.isSameTry(target.goal()))
+            state = retargeted(target, next, Step.Preparing::new);
+    }
+
+    /** A machine gives up at most one download in a row, and none while it has no version. */
+    private SubscriberState retargeted(Target target, Goal next, Function<Target, Step> step) {
+        if (target.purpose() == Purpose.GOAL && next.isSameTry(target.goal()))
+            return state.with(step.apply(new Target(target.version(), Purpose.GOAL, next)));
+        if (next.counter() == target.goal().counter() || next.version().number() == target.number()) return state;
+        boolean finishes = state.lacksVersion() || state.memory().wasSuperseded();
+        return state.with(step.apply(finishes ? target.superseded() : target))
+                .with(state.memory().superseded(true));
     }
 
     private void recheck() {
@@ -150,7 +172,11 @@ public final class SubscriberMachine {
         boolean isRepeated = next.cause() == Cause.RESTORING
                 && (state.status().cause() == Cause.MISSING_FILES
                         || state.status().cause() == Cause.EDITED_FILES);
-        if (isForGoal && !isRepeated && !isObsolete(state)) show(next);
+        if (!isForGoal || isRepeated || isObsolete(state)) return;
+        if (state.step() instanceof Step.Staging(Target target)
+                && target.purpose() == Purpose.SUPERSEDED
+                && next.cause() == Cause.DOWNLOADING) show(Status.of(Cause.DOWNLOADING, Wording.finishing(target)));
+        else show(next);
     }
 
     /** With any other status, as after a restart, the canary may have switched already, and the version may have killed its hook. */
@@ -170,7 +196,8 @@ public final class SubscriberMachine {
     }
 
     private void afterOpening(Event.Opened opened) {
-        if (opened.isInherited()) save(state.record().adopted());
+        if (!state.memory().hasAdopted()) save(state.record().adoptedBy(setup, opened.isInherited()));
+        state = state.with(state.memory().adopted());
         if (opened.isFallbackIntact() && !state.memory().isDue())
             markReady(state.record().live());
         Switch pending = state.record().pending();
@@ -184,16 +211,22 @@ public final class SubscriberMachine {
 
     /** A switch that never reached {@code current} may be outdated, and is dropped. */
     private void resume(Switch change) {
-        if (change.isRevert())
-            revert(change, Objects.requireNonNull(state.record().failure()));
+        if (change.isRevert()) resumeRevert(change);
         else if (!Objects.equals(state.folder().linked(), change.to()))
-            settle(state.record().switching(null));
+            settle(state.record().withoutSwitch());
         else if (!setup.hasOwnHook()) repeatHook(change);
         // A container that the version kills is restarted, and would otherwise be killed for ever.
         else if (change.wasResumed() != null)
             failSwitch(
                     change, Failure.of(change, setup, Wording.INTERRUPTED_TWICE).asFatal());
         else enter(new Step.Recovering(change), new Action.Sleep(GOAL_TIMEOUT));
+    }
+
+    /** The former version may be what has ended the agent, as in a rollback. */
+    private void resumeRevert(Switch change) {
+        revert(
+                state.lastGoodBesides(change).map(change::revertedTo).orElse(change),
+                Objects.requireNonNull(state.record().failure()));
     }
 
     private void repeatHook(Switch change) {
@@ -216,7 +249,9 @@ public final class SubscriberMachine {
         }
         Goal goal = state.goal();
         Optional<Failure> failure = state.failureOfGoal();
-        if (goal == null || state.memory().isDue()) rest();
+        if (goal == null || state.memory().isDue()) startOver();
+        else if (!state.isLive(goal.version()) && state.record().knownAgents().isAheadOf(setup, goal))
+            restAfter(Status.of(Cause.OTHER_AGENT, wording.otherAgentIsAhead()));
         else if (failure.isPresent()) holdFailure(goal, failure.get());
         else firstVersionFor(goal).ifPresentOrElse(this::stage, () -> pursue(goal));
     }
@@ -227,8 +262,7 @@ public final class SubscriberMachine {
                 .filter(_ -> state.lacksVersion() && !state.skipsTurn(goal))
                 .filter(_ -> state.thisTry().startProblem() == null || goal.isHeld())
                 .map(lastGood -> new Target(lastGood, Purpose.FIRST, goal))
-                .filter(first ->
-                        state.failureOf(first.counter(), goal.attempt()).isEmpty());
+                .filter(first -> state.failureOf(first).isEmpty());
     }
 
     private void pursue(Goal goal) {
@@ -251,6 +285,7 @@ public final class SubscriberMachine {
     }
 
     private void afterStaging(Target target, @Nullable Status defect) {
+        state = state.with(state.memory().superseded(target.purpose() == Purpose.SUPERSEDED));
         if (defect != null && target.purpose() == Purpose.FIRST) skipFirstVersion(target, defect);
         else if (defect != null) conclude(defect);
         else if (state.maySwitchTo(target)) prepare(target);
@@ -275,25 +310,34 @@ public final class SubscriberMachine {
         enter(new Step.Preparing(target), new Action.Prepare(target.number(), target.isCanaryTurn()));
     }
 
+    private void afterPreparing(Target target) {
+        if (!state.maySwitchTo(target)) rest();
+        else if (target.purpose() == Purpose.SUPERSEDED) enter(new Step.Confirming(target), new Action.ReadHistory());
+        else beginSwitch(target);
+    }
+
+    private void afterConfirming(Target target, TagHistory history) {
+        if (state.maySwitchTo(target) && target.isStillReleasedIn(history)) beginSwitch(target);
+        else startOver();
+    }
+
     // Switching
 
     private void beginSwitch(Target target) {
-        if (!state.maySwitchTo(target)) {
-            rest();
-            return;
-        }
         if (target.isCanaryTurn()) state = state.with(state.thisTry().with(Try.Turn.TAKEN));
+        Long from = state.versionBefore(target);
         switchTo(new Switch(
-                state.folder().linked(),
+                from,
                 target.number(),
                 target.counter(),
                 target.goal().attempt(),
                 /* isRevert= */ false,
-                null));
+                null,
+                target.lastGood(from).orElse(null)));
     }
 
     private void switchTo(Switch change) {
-        save(state.record().failed(null).switching(change));
+        save(state.record().failed(null).switching(change, setup));
         actions.add(new Action.Link(change.to()));
         if (state.hasHook()) tell(wording.runningHook(change.version()));
         enter(new Step.Switching(change), new Action.RunHooks(change));
@@ -307,7 +351,9 @@ public final class SubscriberMachine {
             return;
         }
         boolean isJudged = setup.subscription().attachable() && hooks.isJudged();
-        settle(state.record().liveAt(change.to()).withJudged(isJudged ? change.to() : null));
+        settle(state.record()
+                .settledAt(change.to(), setup, /* isConfirmed= */ true)
+                .withJudged(isJudged ? change.to() : null));
         tell(wording.live(change.version()));
         Goal goal = state.goal();
         if (goal != null && goal.fallsBackTo(change.version())) markReady(change.to());
@@ -315,22 +361,50 @@ public final class SubscriberMachine {
 
     private void failSwitch(Switch change, Failure failure) {
         tell(wording.updateFailed(change.version(), failure.explanation()));
-        if (change.keepsLink()) settle(state.record().failed(failure).liveAt(null));
-        else revert(change.reverted(), failure);
+        boolean hasMovedLink =
+                !change.keepsLink() && !Objects.equals(state.record().live(), change.to());
+        Optional<Long> lastGood = state.lastGoodBesides(change).filter(_ -> !change.keepsLink());
+        if (hasMovedLink) revert(change.revertedTo(change.from()), failure);
+        else if (lastGood.isPresent()) revert(change.revertedTo(lastGood.get()), failure);
+        else if (state.lacksVersion()) settleFailure(state.record().withoutSwitch(), failure);
+        else settleFailure(state.record().settledAt(change.to(), setup, /* isConfirmed= */ false), failure);
     }
 
     /** A full disk may be why the hook has failed, and must not prevent the revert. */
     private void revert(Switch change, Failure failure) {
-        save(state.record().failed(failure).switching(change), /* isRequired= */ false);
+        save(state.record().failed(failure).switching(change, setup), /* isRequired= */ false);
         enter(new Step.Reverting(change, failure), new Action.Link(change.to()), new Action.RunHooks(change));
         if (state.status().cause() != Cause.HOOK_RUNNING) showHook();
     }
 
-    private void afterRevert(Switch change, Failure failure, @Nullable String problem) {
-        settle(state.record()
-                .failed(problem == null ? failure : failure.withFailedRevert(problem))
-                .liveAt(change.to()));
+    private void afterRevert(Switch change, Failure first, Event.HooksEnded hooks) {
+        String problem = hooks.problem();
+        Failure failure = problem == null ? first : first.withFailedRevert(problem);
+        // A machine leaves the last good version only for one that a hook has accepted.
+        Optional<Long> lastGood = state.lastGoodBesides(change)
+                .filter(number -> problem != null || (!hooks.isJudged() && number.equals(change.from())));
+        if (lastGood.isPresent()) {
+            park(change.revertedTo(lastGood.get()), failure);
+            return;
+        }
+        settleFailure(state.record().settledAt(change.to(), setup, /* isConfirmed= */ problem == null), failure);
         if (change.to() != null) tell(wording.reverted(change.version(), problem));
+    }
+
+    /** The server is probably dead, and will load {@code current} at its next start. */
+    private void park(Switch change, Failure failure) {
+        save(state.record().failed(failure).switching(change, setup), /* isRequired= */ false);
+        enter(new Step.Parking(change, failure), new Action.Link(change.to()), new Action.MoveConsumers(change));
+    }
+
+    private void afterParking(Switch change, Failure failure) {
+        settleFailure(state.record().settledAt(change.to(), setup, /* isConfirmed= */ false), failure);
+        tell(wording.parked(change.version()));
+    }
+
+    private void settleFailure(FolderRecord outcome, Failure failure) {
+        if (!failure.isOfOtherAgent(setup)) state = state.with(state.memory().failed(failure));
+        settle(outcome.failed(failure));
     }
 
     private void settle(FolderRecord outcome) {
@@ -368,11 +442,28 @@ public final class SubscriberMachine {
                         : Objects.requireNonNullElse(state.consumers().obstacle(), Status.of(Cause.LIVE)));
     }
 
+    /** If another agent or an earlier home has switched back, this agent's hook follows first. */
     private void holdFailure(Goal goal, Failure failure) {
         Long live = state.record().live();
-        if (failure.includesRevert()) markReady(null);
-        else if (failure.fatal() != null && live != null && goal.fallsBackTo(live)) markReady(live);
-        conclude(new Status(Cause.UPDATE_FAILED, failure.explanation()));
+        Long own = state.record().versionOf(setup).orElse(null);
+        boolean isBack = live != null
+                && live.equals(state.folder().linked())
+                && live != goal.version().number();
+        if (isBack && !Objects.equals(own, live) && (failure.isOfOtherAgent(setup) || failure.fatal() != null)) {
+            revert(
+                    new Switch(
+                            own,
+                            live,
+                            goal.counter(),
+                            goal.attempt(),
+                            /* isRevert= */ true,
+                            null,
+                            goal.lastGood(live).orElse(null)),
+                    failure);
+            return;
+        }
+        if (failure.fatal() != null && live != null && goal.fallsBackTo(live)) markReady(live);
+        conclude(new Status(Cause.UPDATE_FAILED, wording.failure(failure)));
     }
 
     /** Only an error in an update holds until the next try. Any other ends with its cause. */
@@ -384,7 +475,7 @@ public final class SubscriberMachine {
         switch (state.step()) {
             case Step.Staging(Target target)
             when target.purpose() == Purpose.FIRST -> skipFirstVersion(target, problem);
-            case Step.Staging(Target target) when !target.goal().equals(state.goal()) -> rest();
+            case Step.Confirming _ -> startOver();
             case Step.Staging _, Step.Preparing _, Step.InHook _, Step.Settling _ -> failUpdate(problem.reason());
             default -> restAfter(problem);
         }
@@ -414,12 +505,25 @@ public final class SubscriberMachine {
     private void conclude(Status outcome) {
         Goal goal = state.goal();
         if (goal == null || state.memory().isDue()) {
-            rest();
+            startOver();
             return;
         }
         showOutcome(outcome);
         if (!state.isLive(goal.version())) actions.add(new Action.TendCurrent(goal));
         enter(new Step.Tidying(), new Action.Prune(goal.versionNumbers()));
+    }
+
+    /** A machine that never catches up with the tag must still delete old versions. The newest stays, as the next download's base. */
+    private void startOver() {
+        Goal goal = state.goal();
+        Set<Long> kept = state.folder().kept();
+        if (goal == null || kept.isEmpty() || kept.contains(goal.version().number())) {
+            rest();
+            return;
+        }
+        Set<Long> wanted = new HashSet<>(goal.versionNumbers());
+        wanted.add(Collections.max(kept));
+        enter(new Step.Tidying(), new Action.Prune(wanted));
     }
 
     /** Tells the user once, although a problem is found in every pass. */

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +26,7 @@ public record SubscriberState(
     /** The state at an agent's start. A retry clears the failure that the folder has recorded. */
     public static SubscriberState initial(Setup setup, boolean isRetry) {
         return new SubscriberState(
-                setup,
-                new Step.Idle(),
-                null,
-                FolderView.UNREAD,
-                ConsumerView.NONE,
-                Try.NEW,
-                new Memory(/* isDue= */ true, isRetry, null));
+                setup, new Step.Idle(), null, FolderView.UNREAD, ConsumerView.NONE, Try.NEW, Memory.initial(isRetry));
     }
 
     public Status status() {
@@ -45,10 +40,40 @@ public record SubscriberState(
 
     /** The last good version, if the machine is ready with it until its turn. */
     public @Nullable Long readyVersion() {
-        if (goal == null || step instanceof Step.InHook) return null;
-        return !goal.maySwitch() || status().cause().state() == SubscriberProgress.State.FAILED
-                ? thisTry.ready()
-                : null;
+        Long ready = thisTry.ready();
+        if (goal == null || ready == null || !isConfirmed(ready)) return null;
+        return !goal.maySwitch() || status().cause().state() == SubscriberProgress.State.FAILED ? ready : null;
+    }
+
+    /** Whether this subscriber's hooks have succeeded for a version, and none has failed or begun since. */
+    public boolean isConfirmed(long version) {
+        return record().pending() == null
+                && Objects.equals(record().live(), version)
+                && record().knownAgents().isConfirmed(setup, version);
+    }
+
+    /**
+     * The version at which this subscriber's last switch has ended. It does not change while a hook runs.
+     *
+     * @param stored reads the folder's record, which is needed only before the first pass
+     */
+    public Optional<Long> settledVersion(Supplier<Optional<FolderRecord>> stored, boolean isInherited) {
+        return memory.hasAdopted()
+                ? record().versionOf(setup)
+                : stored.get()
+                        .flatMap(record -> record.adoptedBy(setup, isInherited).versionOf(setup));
+    }
+
+    /** Whether a hook has accepted this version in an attachable folder. */
+    public boolean isJudged(@Nullable Long version) {
+        return version != null && version.equals(record().judged());
+    }
+
+    /** Whether the report of an earlier state has told the tracker this one's status. */
+    public boolean isReportedBy(@Nullable SubscriberState reported) {
+        return reported != null
+                && Objects.equals(reported.goal, goal)
+                && reported.status().equals(status());
     }
 
     /** Whether a switch would run a hook, attached or the subscription's own. */
@@ -73,34 +98,78 @@ public record SubscriberState(
     }
 
     boolean lacksVersion() {
-        return record().live() == null;
+        return record().versionOf(setup).isEmpty();
     }
 
     /** Whether {@code current} is this version, and its hook has succeeded. Its files may have changed since. */
     boolean isLive(ArtifactVersion version) {
-        return folder.linksTo(version) && Objects.equals(record().live(), version.number());
+        return folder.linksTo(version) && isConfirmed(version.number());
     }
 
     /** A machine without a version does not wait in a rollback. Nor can a hook attach, and make it a canary, before a tag's first version. */
     boolean skipsTurn(Goal next) {
-        boolean startsTag = setup.subscription().reliesOnAttachedHooks() && !next.hasLastGoodVersion();
+        boolean startsTag =
+                setup.subscription().reliesOnAttachedHooks() && next.previous().isEmpty();
         return lacksVersion() && !next.isHalted() && (next.isRollback() || startsTag);
     }
 
+    /** Whether the download of a version is still of use. */
+    boolean wants(Target target) {
+        if (goal != null && goal.needs(target.version())) return true;
+        return mayFinish(target) && status().cause() != Cause.STALLED;
+    }
+
+    private boolean mayFinish(Target target) {
+        if (goal == null || target.purpose() != Target.Purpose.SUPERSEDED) return false;
+        long newest = goal.version().number();
+        return newest > target.number()
+                && !goal.isRollback()
+                && !goal.isHalted()
+                && !folder.kept().contains(newest);
+    }
+
+    /** The version that a switch leaves. If another agent has moved the link already, it is this agent's own. */
+    @Nullable
+    Long versionBefore(Target target) {
+        return folder.linksTo(target.version()) ? record().versionOf(setup).orElse(folder.linked()) : folder.linked();
+    }
+
+    /** The last good version, if it is on disk and a switch does not lead to it. A later move knows better than the switch's own. */
+    Optional<Long> lastGoodBesides(FolderRecord.Switch change) {
+        return (goal != null && goal.counter() != Math.abs(change.counter())
+                        ? goal.lastGood(change.to())
+                        : Optional.ofNullable(change.lastGood()))
+                .filter(number -> change.to() != null
+                        && number != change.version()
+                        && folder.kept().contains(number));
+    }
+
     boolean maySwitchTo(Target target) {
+        if (goal != null && target.purpose() == Target.Purpose.SUPERSEDED)
+            return mayFinish(target)
+                    && (lacksVersion() || !(goal.isInBatches() || target.goal().isInBatches()));
         if (goal == null || !goal.equals(target.goal())) return false;
         return target.purpose() != Target.Purpose.GOAL || ((goal.maySwitch() || skipsTurn(goal)) && !hasWithdrawn());
     }
 
     /** The failure that keeps a try from being repeated. */
-    Optional<Failure> failureOf(long counter, int attempt) {
+    Optional<Failure> failureOf(Target target) {
         return Stream.concat(Stream.ofNullable(memory.failure()), Stream.ofNullable(record().failure()))
-                .filter(failure -> failure.holdsFor(counter, attempt, setup))
+                .filter(failure -> failure.counter() == target.counter()
+                        && failure.attempt() == target.goal().attempt())
+                .filter(failure -> holds(failure, target))
                 .findFirst();
     }
 
+    /** Agents share {@code current}, so none moves it to a version that another's hook has refused. */
+    private boolean holds(Failure failure, Target target) {
+        boolean hasSameSettings = failure.settings() == setup.settings();
+        if (!failure.isOfOtherAgent(setup)) return hasSameSettings;
+        return !folder.linksTo(target.version()) || (hasSameSettings && failure.fatal() != null);
+    }
+
     Optional<Failure> failureOfGoal() {
-        return goal == null ? Optional.empty() : failureOf(goal.counter(), goal.attempt());
+        return goal == null ? Optional.empty() : failureOf(new Target(goal.version(), Target.Purpose.GOAL, goal));
     }
 
     /** Why a machine without a version has not started with the last good one. */
@@ -109,7 +178,7 @@ public record SubscriberState(
         if (lastGood == null) return "there is no good version to start with";
         return Wording.cannotStartWith(
                 lastGood,
-                failureOf(-next.counter(), next.attempt())
+                failureOf(new Target(lastGood, Target.Purpose.FIRST, next))
                         .map(Failure::reason)
                         .orElse(Objects.requireNonNullElse(thisTry.startProblem(), "it is not staged yet")));
     }

@@ -46,6 +46,25 @@ record Wording(Setup setup) {
                 + (problem == null ? "" : "; " + SubscriberReport.REVERT_MARKER + ", " + problem));
     }
 
+    Advice parked(long version) {
+        return Advice.of(
+                current() + " is left at v" + version + ", the last good version, for the server's next start");
+    }
+
+    Advice failure(FolderRecord.Failure failure) {
+        return failure.isOfOtherAgent(setup)
+                ? Advice.of("for another agent that uses this folder, ").and(failure.explanation())
+                : failure.explanation();
+    }
+
+    String otherAgentIsAhead() {
+        return "another agent has switched " + current() + " for a later move of the tag";
+    }
+
+    static String finishing(Target superseded) {
+        return "finishing v" + superseded.number() + " first, although the tag has moved on";
+    }
+
     private String name(long version) {
         return setup.reference().owner() + "/" + setup.reference().name() + ":v" + version;
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each state of a subscription lasts 20 minutes, and it is live after the last. */
@@ -46,6 +47,14 @@ class LiveWaitTest {
                 .hasMessageContaining("timed out");
     }
 
+    @Test
+    void the_wait_ends_with_its_own_version_although_the_tag_has_moved_on() throws Exception {
+        List<SubscriptionStatus> states =
+                List.of(status(received(1), 1L, 2), status(received(2), 1L, 3), status(received(3), 2L, 4));
+
+        assertThat(await(WaitLimit.DEFAULT, states)).isEqualTo(states.getLast());
+    }
+
     private static SubscriberProgress received(long bytes) {
         return new SubscriberProgress(State.DOWNLOADING, bytes, 9, 1, 0, null);
     }
@@ -55,30 +64,40 @@ class LiveWaitTest {
     }
 
     private static State await(WaitLimit limit, SubscriberProgress... states) throws Exception {
+        return await(
+                        limit,
+                        Stream.of(states)
+                                .map(progress -> status(progress, null, 1))
+                                .toList())
+                .progress()
+                .state();
+    }
+
+    private static SubscriptionStatus await(WaitLimit limit, List<SubscriptionStatus> states) throws Exception {
         AtomicInteger turn = new AtomicInteger();
-        SubscriberProgress live = new SubscriberProgress(State.LIVE, 9, 9, 0, 9, null);
+        SubscriptionStatus live = status(new SubscriberProgress(State.LIVE, 9, 9, 0, 9, null), 1L, 1);
         AgentService agent = StubAgent.of(Map.of(
                 "SubscriptionsService.list",
-                        _ -> List.of(status(turn.get() < states.length ? states[turn.get()] : live)),
-                "SubscriptionsService.awaitChange", _ -> (long) turn.incrementAndGet()));
+                _ -> List.of(turn.get() < states.size() ? states.get(turn.get()) : live),
+                "SubscriptionsService.awaitChange",
+                _ -> (long) turn.incrementAndGet()));
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
         Output output = Output.of(
                 Surroundings.ofProcess(CommandLineRunner.PROGRAM).with(nowhere, nowhere, null), new GlobalOptions());
         return new LiveWait(agent.subscriptions(), MODEL, output)
                 .await(limit.start(() -> TimeUnit.MINUTES.toNanos(20L * turn.get())))
-                .getFirst()
-                .progress()
-                .state();
+                .getFirst();
     }
 
-    private static SubscriptionStatus status(SubscriberProgress progress) {
+    private static SubscriptionStatus status(SubscriberProgress progress, Long settled, long wanted) {
         return new SubscriptionStatus(
                 MODEL,
                 false,
                 "anna/model",
                 MODEL.folder(),
-                null,
-                1L,
+                settled,
+                settled,
+                wanted,
                 null,
                 progress,
                 List.of(),

@@ -80,7 +80,7 @@ class SubscriberMachineTest {
     }
 
     private void start(Subscription subscription, Goal goal) {
-        state = SubscriberState.initial(new Setup(subscription, Reference.parse("anna/app")), false);
+        state = SubscriberState.initial(new Setup(subscription, Reference.parse("anna/app"), "ben"), false);
         hear(new Event.Assigned(goal));
         open();
     }
