@@ -213,7 +213,7 @@ class GatewayTest {
         assumeTrue(
                 Stream.of(System.getenv("PATH").split(File.pathSeparator))
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
-                "needs " + program + " (see install_test_tools in .ci/run)");
+                "needs " + program + ": run .ci/run install");
     }
 
     /** Runs a client in the test's folder, without proxies, and returns its output once it has succeeded. */
