@@ -5,44 +5,26 @@ Each argument is a built checkout. Needs `export $(.ci/s3 start)` and curl 7.75.
 current. The first failure ends the script with status 1 and keeps the homes and logs.
 """
 
-import hashlib
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
-import uuid
 from pathlib import Path
 
 from exchange import WAIT, Machine, contents, require
 from release import Release
-
-KEY_ID, SECRET = "fileswarm-test", "fileswarm-test-secret"
-
-
-def create_bucket(server: str) -> str:
-    name = f"exchange-{uuid.uuid4()}"
-    signing = ["--aws-sigv4", "aws:amz:us-east-1:s3", "--user", f"{KEY_ID}:{SECRET}"]
-    payload = f"x-amz-content-sha256: {hashlib.sha256().hexdigest()}"
-    subprocess.run(["curl", "-fsS", "--noproxy", "*", *signing, "-H", payload, "-XPUT", f"{server}/{name}"], check=True)
-    return f"s3://{name}"
+from s3 import Bucket
 
 
 def main() -> None:
-    server = os.environ.get("FILESWARM_TEST_S3")
-    if len(sys.argv) != 3 or not server:
+    if len(sys.argv) != 3:
         sys.exit(__doc__)
+    bucket = Bucket()
     work = Path(tempfile.mkdtemp(prefix="fileswarm-buckets-"))
     print(f"working in {work}", flush=True)
     current, released = (Release(Path(checkout), work) for checkout in sys.argv[1:])
-    current = current.with_variables(
-        AWS_ENDPOINT_URL_S3=server,
-        AWS_ACCESS_KEY_ID=KEY_ID,
-        AWS_SECRET_ACCESS_KEY=SECRET,
-        AWS_SESSION_TOKEN="",
-        AWS_EC2_METADATA_DISABLED="true",
-    )
-    archive = ("subscribe", "anna/*", "--archive", "--into", create_bucket(server), *WAIT)
+    current = bucket.grant(current)
+    archive = ("subscribe", "anna/*", "--archive", "--into", bucket.url, *WAIT)
     owner, node = Machine("anna", released), Machine("node", released)
     source = owner.folder / "model"
     source.mkdir()

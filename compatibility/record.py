@@ -3,18 +3,9 @@
 
 CHECKOUT is a built checkout of the release. The script runs its tracker and agents on loopback and copies what
 they wrote to OUTPUT, a new folder. All keys and tokens are made for this run. Needs pymongo 4.13, as later
-versions may refuse the wire version of the embedded store.
+versions may refuse the wire version of the embedded store, and `export $(.ci/s3 start)`.
 
-    openapi.yaml, help.jsonl   the REST contract and the output of "help --json"
-    tracker/                   the tracker's data folder, with the journal of the embedded store
-    documents.json             the same data as MongoDB documents and indexes, in canonical Extended JSON
-    exchanges.json             REST requests, with the responses that the release gave from this data
-    peers/NAME/                the home and the other files of a peer
-    recording.json             the time and folder of the recording, and what Git does not keep of the peers' files
-    outputs.json               commands, with their stdout and exit status; only for a release with artifacts
-    secrets.json               join links and a writer key; only for a release with readers
-
-Fixtures are recorded once and never edited.
+README.md describes the files. Fixtures are recorded once and never edited.
 """
 
 import json
@@ -24,15 +15,18 @@ import stat
 import sys
 import time
 import urllib.request
+import zipfile
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
+import archives
 import artifacts
 import fleet
 from bson import json_util  # type: ignore[import-not-found]
 from pymongo import MongoClient  # type: ignore[import-not-found]
 from release import Release, wait_until
+from s3 import Bucket
 
 WORK = Path("/tmp/fileswarm-fixture")  # agents store absolute paths, so this name ends up in the fixtures
 DOWNLOADS = ["finished.bin", "partial.bin", "paused.bin", "running.bin", "failed.bin"]
@@ -130,6 +124,8 @@ def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list
         add("finn", "GET", path)
     for caller, path in fleet.rest_reads() if release.has_readers else []:
         add(caller, "GET", path, without=("outdated",))
+    for caller, path in archives.rest_reads() if release.has_archives else []:
+        add(caller, "GET", path, without=("outdated",))
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
     volatile = ("leaseUntil", "tableVersion", "credential", "credentialExpiresAt")
     add("ann", "POST", "/peers/ann/heartbeat", {}, without=volatile)
@@ -150,15 +146,15 @@ def dump_documents(release: Release) -> str:
             name: {"indexes": list(database[name].list_indexes()), "documents": list(database[name].find())}
             for name in sorted(database.list_collection_names())
         }
-    return str(json_util.dumps(collections, json_options=json_util.CANONICAL_JSON_OPTIONS, indent=2))
+    return str(json_util.dumps(collections, json_options=json_util.CANONICAL_JSON_OPTIONS))
 
 
 def copy_state(output: Path) -> None:
     """Copies only regular files. Folders, links, modes and inodes go into recording.json."""
-    transient = shutil.ignore_patterns("log", "*.lock", "eve")
+    transient = shutil.ignore_patterns("log", "*.lock", "socket", "eve")
     shutil.copytree(WORK / "tracker", output / "tracker", ignore=transient)
     peers = WORK / "peers"
-    modified, attributes = {}, {}
+    files, modified, attributes = {}, {}, {}
     for path in sorted(peers.rglob("*")):
         name, status = path.relative_to(peers), path.lstat()
         if transient(peers, list(name.parts)):
@@ -167,8 +163,8 @@ def copy_state(output: Path) -> None:
         if path.is_symlink():
             entry["target"] = str(path.readlink())
         elif path.is_file():
-            (output / "peers" / name).parent.mkdir(parents=True, exist_ok=True)
-            shutil.copyfile(path, output / "peers" / name)
+            is_filler = path.match(".fileswarm/spare-*")  # only reserves space, with bytes that do not compress
+            files[str(name)] = bytes(status.st_size) if is_filler else path.read_bytes()
             modified[str(name)] = status.st_mtime_ns
             entry |= {"inode": status.st_ino, "changedNanos": status.st_ctime_ns}
         attributes[str(name)] = entry
@@ -179,10 +175,23 @@ def copy_state(output: Path) -> None:
         "attributes": attributes,
     }
     write_json(output / "recording.json", recording)
+    write_zip(output / "peers.zip", files)
+
+
+def copy_chart_values(checkout: Path, output: Path) -> None:
+    for file in checkout.glob("packaging/helm/fileswarm/values.*"):
+        (output / "chart").mkdir(exist_ok=True)
+        shutil.copy(file, output / "chart")
+
+
+def write_zip(file: Path, entries: dict[str, bytes]) -> None:
+    with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED, compresslevel=9) as archive:
+        for name, data in entries.items():
+            archive.writestr(name, data)
 
 
 def write_json(file: Path, value: object) -> None:
-    file.write_text(json.dumps(value, indent=2) + "\n")
+    file.write_text(json.dumps(value, separators=(",", ":")) + "\n")
 
 
 def main() -> None:
@@ -192,14 +201,20 @@ def main() -> None:
     for folder in (WORK, output):
         if folder.exists():
             sys.exit(f"{folder} exists already; remove it first")
+    release = Release(checkout, WORK)
+    bucket = Bucket() if release.has_archives else None
     WORK.mkdir(mode=0o700)
     output.mkdir(parents=True)
-    release = Release(checkout, WORK)
 
+    copy_chart_values(checkout, output)
     shutil.copy(checkout / "openapi/tracker.yaml", output / "openapi.yaml")
     (output / "help.jsonl").write_text(release.run("ann", "help", "--json"))
     peers = ["ann", "bob"]
     with release.tracker() as url:
+        if bucket:
+            archives.use_agents(release, url, bucket)
+            write_zip(output / "bucket.zip", bucket.objects())
+            peers += archives.PEERS
         if release.has_readers:
             write_json(output / "secrets.json", fleet.use_agents(release, url))
             peers += fleet.PEERS

@@ -40,6 +40,7 @@ class Release:
         contract = (checkout / "openapi/tracker.yaml").read_text()
         self.has_artifacts = "/api/v1/artifacts" in contract
         self.has_readers = "/api/v1/artifacts/{owner}/{name}/readers" in contract
+        self.has_archives = "/api/v1/archives/" in contract  # and attachable folders
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("FILESWARM_")}
         java = {name: value for name, value in os.environ.items() if name.startswith("FILESWARM_JAVA_")}
         self.environment = inherited | java | {"FILESWARM_NO_BUILD": "1", "FILESWARM_NO_TRAIN": "1", "no_proxy": "*"}
@@ -116,6 +117,14 @@ class Release:
     @contextmanager
     def agent(self, peer: str) -> Iterator[None]:
         with self.process("is online", "--home", str(self.home(peer)), "peer", peer, "--bind", "127.0.0.1"):
+            yield
+
+    @contextmanager
+    def sidecar(self, subscribed: Path, pod: Path, hook: str) -> Iterator[None]:
+        """Runs `attach` under the name of the folder `pod`, with its link at `pod`/current."""
+        pod.mkdir(exist_ok=True)
+        options = ("--link", str(pod / "current"), "--name", pod.name, "--on-update", hook, "--json")
+        with self.process('"type":"attached"', "--home", str(pod / "home"), "attach", str(subscribed), *options):
             yield
 
     @contextmanager

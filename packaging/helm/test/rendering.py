@@ -3,7 +3,10 @@
 import json
 import os
 import re
+import shutil
+import tempfile
 import unittest
+from collections.abc import Iterator
 
 import tomllib
 import yaml  # type: ignore[import-untyped]
@@ -171,6 +174,45 @@ class RenderingTest(unittest.TestCase):
         for message, values in cases.items():
             with self.subTest(message), self.assertRaisesRegex(Failure, message):
                 Rendered(**values)
+
+
+def named_values(schema: Json, node: Json, path: str = "") -> Iterator[str]:
+    """Yields the path of each value that a part of the schema names."""
+    if "$ref" in node:
+        node = schema["definitions"][node["$ref"].rpartition("/")[2]]
+    children = dict(node.get("properties", {}))
+    for pattern, child in node.get("patternProperties", {}).items():
+        children |= dict.fromkeys(pattern.strip("^()$").split("|"), child)
+    if "items" in node:
+        children["*"] = node["items"]
+    for name, child in children.items():
+        yield f"{path}/{name}"
+        yield from named_values(schema, child, f"{path}/{name}")
+
+
+class ReleasedValuesTest(unittest.TestCase):
+    """Today's chart takes the values of each release in compatibility/."""
+
+    def setUp(self) -> None:
+        self.releases = sorted(CHART.parents[2].glob("compatibility/*/chart"))
+        self.assertTrue(self.releases)
+
+    def test_every_released_value_is_still_in_the_schema(self) -> None:
+        for released in self.releases:
+            was, now = (json.loads((chart / "values.schema.json").read_text()) for chart in (released, CHART))
+            self.assertEqual(set(named_values(was, was)) - set(named_values(now, now)), set(), released)
+
+    def test_released_values_render_every_component(self) -> None:
+        for released in self.releases:
+            chart = Rendered("-f", str(released / "values.yaml"))
+            self.assertEqual(chart.config("agent")["subscription"][0]["artifact"], "team/model")
+            # "helm upgrade --reuse-values" replaces the new chart's defaults with the released ones.
+            with tempfile.TemporaryDirectory() as copy:
+                shutil.copytree(CHART, copy, dirs_exist_ok=True)
+                shutil.copy(released / "values.yaml", copy)
+                reused = run("helm", "template", "fs", copy, "-f", "-", stdin=json.dumps(EVERYTHING).encode())
+            for name in "tracker", "agent", "publisher", "gateway", "mirror", "archive":
+                self.assertIn(f"templates/{name}.yaml", reused)
 
 
 if __name__ == "__main__":

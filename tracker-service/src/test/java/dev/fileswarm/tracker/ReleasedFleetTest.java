@@ -174,7 +174,7 @@ class ReleasedFleetTest {
 
     /** Uses the token in the member's recorded home. */
     private Api member(String name) {
-        return tracker.api().as(recorded("peers/" + name + "/home/session.json", "token"));
+        return tracker.api().as(show(Api.JSON.readTree(release.peerFile(name + "/home/session.json")), "token"));
     }
 
     private TestInvitation invitation(String name) {

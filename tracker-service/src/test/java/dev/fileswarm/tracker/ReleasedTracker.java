@@ -8,12 +8,14 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import dev.fileswarm.tracker.peer.Operators;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipFile;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
@@ -29,7 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
 public enum ReleasedTracker {
     FIRST("8ed057a2"),
     SECOND("5dbcfcf4"),
-    THIRD("0d969d30");
+    THIRD("0d969d30"),
+    FOURTH("5ba8e579");
 
     private final String commit;
 
@@ -39,6 +42,19 @@ public enum ReleasedTracker {
 
     public Path fixture(String name) {
         return Path.of("..", "compatibility", commit, name);
+    }
+
+    /** Reads a file below the peers' folder, which is a ZIP file from the fourth release on. */
+    byte[] peerFile(String name) {
+        try {
+            if (compareTo(FOURTH) < 0)
+                return Files.readAllBytes(fixture("peers").resolve(name));
+            try (ZipFile zip = new ZipFile(fixture("peers.zip").toFile())) {
+                return zip.getInputStream(zip.getEntry(name)).readAllBytes();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** By collection: an object with the arrays "indexes" and "documents". */

@@ -1,7 +1,11 @@
 package dev.fileswarm.agent.compatibility;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
+import java.util.zip.ZipFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -9,7 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
 enum Release {
     FIRST("8ed057a2"),
     SECOND("5dbcfcf4"),
-    THIRD("0d969d30");
+    THIRD("0d969d30"),
+    FOURTH("5ba8e579");
 
     private final String commit;
 
@@ -19,6 +24,19 @@ enum Release {
 
     Path fixture(String name) {
         return Path.of("..", "compatibility", commit, name);
+    }
+
+    /** Reads a file below the peers' folder, which is a ZIP file from the fourth release on. */
+    byte[] peerFile(String name) {
+        try {
+            if (compareTo(FOURTH) < 0)
+                return Files.readAllBytes(fixture("peers").resolve(name));
+            try (ZipFile zip = new ZipFile(fixture("peers.zip").toFile())) {
+                return zip.getInputStream(zip.getEntry(name)).readAllBytes();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     JsonNode read(String name) {

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import mockwebserver3.MockResponse;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -41,11 +42,12 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ReleasedCluster {
     private static final String REPLAYED =
-            "/api/v1/(artifacts|rollouts|assignments|invitations|audit)[^?]*|/api/v1/mirror-records.*";
+            "/api/v1/(artifacts|archives|rollouts|assignments|invitations|audit)[^?]*|/api/v1/mirror-records.*";
 
     private final Path folder;
     private final FakeTracker tracker;
     private final Map<String, Thread> agents = new LinkedHashMap<>();
+    private final Map<String, String> variables = new LinkedHashMap<>();
 
     /** To GET requests, by path. */
     private final Map<String, JsonNode> answers = new ConcurrentHashMap<>();
@@ -88,6 +90,8 @@ final class ReleasedCluster {
         tracker.interceptOutsideContract(request -> {
             HttpUrl url = request.getUrl();
             if (url.encodedPath().endsWith("/grants")) return FakeTracker.problem(503, "store-unavailable", "not now");
+            if (request.getMethod().equals("PUT") && url.encodedPath().startsWith("/api/v1/archives/"))
+                return new MockResponse.Builder().code(204).build();
             if (!request.getMethod().equals("GET")) return null;
             JsonNode answer = answerTo(url);
             return answer == null ? null : FakeTracker.json(200, "application/json", answer);
@@ -128,6 +132,11 @@ final class ReleasedCluster {
     private static byte[] bytes(JsonNode extendedJson) {
         return Base64.getDecoder()
                 .decode(extendedJson.requiredAt("/$binary/base64").asString());
+    }
+
+    /** Adds to the environment of later commands and agents. */
+    void export(Map<String, String> environment) {
+        variables.putAll(environment);
     }
 
     FakeTracker tracker() {
@@ -178,14 +187,16 @@ final class ReleasedCluster {
     /** Returns the lines of {@code subscriptions} once each has reached its assigned version or has failed. */
     List<JsonNode> awaitSubscriptions(String peer) {
         Await.until(() -> fields(run(peer, "subscriptions"), "subscription", "state", "wantedVersion").stream()
-                .allMatch(row -> row.matches("(live|failed) \\d+")));
+                .allMatch(row -> row.matches("(live|archived|failed) \\d+")));
         return run(peer, "subscriptions");
     }
 
     /** Commands run in the peer's folder, as they did for the recording. */
     CommandLineRunner commandLine(String peer) {
-        return new CommandLineRunner(folder.resolve(peer))
-                .with("FILESWARM_HOME", folder.resolve(peer).resolve("home").toString())
+        CommandLineRunner runner = new CommandLineRunner(folder.resolve(peer));
+        variables.forEach(runner::with);
+        return runner.with(
+                        "FILESWARM_HOME", folder.resolve(peer).resolve("home").toString())
                 .with("FILESWARM_TRACKER", tracker.url());
     }
 

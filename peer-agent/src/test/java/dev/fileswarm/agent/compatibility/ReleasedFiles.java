@@ -54,7 +54,8 @@ final class ReleasedFiles {
             Path path = folder.resolve(entry.getKey());
             JsonNode recorded = entry.getValue();
             if (recorded.has("target"))
-                Files.createSymbolicLink(path, Path.of(recorded.get("target").asString()));
+                Files.createSymbolicLink(
+                        path, Path.of(relocate(recorded.get("target").asString())));
             else if (!recorded.has("inode")) setMode(Files.createDirectory(path), recorded);
         }
         JsonNode files = recording.required("modifiedNanos");
@@ -77,7 +78,7 @@ final class ReleasedFiles {
                 return;
             }
         }
-        Files.write(file, Files.readAllBytes(release.fixture("peers").resolve(name)));
+        Files.write(file, release.peerFile(name));
         if (name.endsWith(".toml") || name.endsWith(".json")) Files.writeString(file, relocate(Files.readString(file)));
         if (name.endsWith("catalogue.mv")) relocateCatalogue(file);
         setMode(file, attributes);

@@ -1,0 +1,90 @@
+package dev.fileswarm.agent.compatibility;
+
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.peer.transfer.Await;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+
+/** Today's agent and sidecar use the attachable folder that a release wrote. See compatibility/archives.py. */
+@ParameterizedClass
+@EnumSource(value = Release.class, from = "FOURTH")
+class ReleasedAttachableTest {
+    @TempDir
+    Path folder;
+
+    @Parameter
+    Release release;
+
+    private ReleasedCluster cluster;
+
+    @BeforeEach
+    void restore() throws Exception {
+        cluster = new ReleasedCluster(release, folder);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        cluster.stop();
+    }
+
+    @Test
+    void a_new_sidecar_gets_the_live_version_without_an_agent() throws Exception {
+        Path link = folder.resolve("milo/pod/current");
+        Files.delete(link);
+
+        whileAttached(() -> Await.until(() -> Files.exists(link)));
+
+        assertThat(link.resolve("config")).hasContent("ranker 2");
+    }
+
+    @Test
+    void the_agent_remembers_the_sidecar_and_runs_no_hook() throws Exception {
+        startAgent();
+
+        JsonNode subscription = cluster.awaitSubscriptions("milo").getFirst();
+
+        assertThat(join(subscription, "state", "liveVersion", "attachable")).isEqualTo("live 2 true");
+        assertThat(subscription.requiredAt("/attachments/0/name").asString()).isEqualTo("pod");
+        cluster.stopAgent("milo");
+        assertThat(folder.resolve("milo/srv/hook-runs")).hasContent("v1\nv2");
+    }
+
+    @Test
+    void a_sidecar_at_the_kept_version_catches_up() throws Exception {
+        Path pod = folder.resolve("milo/pod");
+        Files.delete(pod.resolve("current"));
+        Files.createSymbolicLink(pod.resolve("current"), folder.resolve("milo/srv/versions/v1"));
+        startAgent();
+
+        whileAttached(() -> Await.until(() -> Files.exists(pod.resolve("reloaded-v2"))));
+
+        assertThat(folder.resolve("milo/srv/hook-runs")).hasContent("v1\nv2");
+    }
+
+    private void startAgent() {
+        cluster.assign(release.responseTo("milo", "/api/v1/assignments"));
+        cluster.startAgent("milo");
+    }
+
+    private void whileAttached(Runnable action) throws InterruptedException {
+        String hook = "touch reloaded-$FILESWARM_VERSION";
+        Thread sidecar = Thread.startVirtualThread(() -> cluster.commandLine("milo")
+                .run("attach", "srv", "--link", "pod/current", "--name", "pod", "--on-update", hook));
+        try {
+            action.run();
+        } finally {
+            sidecar.interrupt();
+            sidecar.join();
+        }
+    }
+}
