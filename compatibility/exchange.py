@@ -4,8 +4,9 @@
 Each argument is a built checkout. With each checkout's tracker in turn, the script starts one agent of every checkout
 on loopback. The current agent then exchanges files with each released one, in both directions. Where the tracker and
 the released agent have artifacts, they also exchange trees and roll them out. Where they have readers, they exchange
-private artifacts too. An earlier program may neither get nor publish one. The first failure ends the script with
-status 1 and keeps the homes and logs.
+private artifacts too. An earlier program may neither get nor publish one. Where they have attachable folders, one
+subscriber is upgraded and downgraded under sidecars of both releases. The first failure ends the script with status 1
+and keeps the homes and logs.
 """
 
 import json
@@ -14,11 +15,12 @@ import shutil
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import AbstractContextManager, ExitStack
 from dataclasses import dataclass
 from pathlib import Path
 
-from release import Release
+from artifacts import LOGGING_HOOK, write
+from release import Release, wait_until
 
 FILE_BYTES = 1_500_000  # several chunks
 NO_SOURCE = 5
@@ -162,7 +164,88 @@ def refuse_readers(owner: Machine) -> None:
     require("tracker-too-old" in refusal and "secret" not in owner.run("list"), f"--readers gave: {refusal}")
 
 
-def exchange(current: Machine, released: Machine, tracker: Release) -> list[str]:
+class Node:
+    """A subscriber whose agent changes its release, while its home, its folder and its sidecars stay."""
+
+    def __init__(self, name: str, publisher: Machine) -> None:
+        self.name, self.publisher = name, publisher
+        self.reference = f"{publisher.name}/{name}"
+        self.subscribed = publisher.release.folder(name) / "srv"
+        self.hook_runs: dict[Path, list[str]] = {self.subscribed: []}  # expected, by the hook's folder
+
+    def push(self, version: str, *options: str, status: int = 0) -> None:
+        write(self.publisher.folder / self.name / "version", version)
+        self.publisher.run("push", self.name, self.name, "--snapshot", *options, status=status)
+
+    def attach(self, release: Release, name: str) -> AbstractContextManager[None]:
+        """The sidecar's hook fails for a version if its folder has the file refuse-VERSION."""
+        pod = self.subscribed.with_name(name)
+        self.hook_runs.setdefault(pod, [])
+        return release.sidecar(self.subscribed, pod, f"{LOGGING_HOOK}; [ ! -e refuse-$FILESWARM_VERSION ]")
+
+    def await_live(self, release: Release) -> None:
+        def is_live() -> bool:
+            row = json.loads(release.run(self.name, "subscriptions", "--json").splitlines()[0])
+            has_sidecars = len(row.get("attachments", [])) == len(self.hook_runs) - 1
+            return has_sidecars and row["state"] == "live" and row["wantedVersion"] == row["liveVersion"]
+
+        wait_until(f"{self.subscribed} to be live with its sidecars", is_live)
+
+    def expect_switches(self, *versions: str) -> None:
+        """Since the last call, every hook has run for exactly these versions."""
+        for folder, expected in self.hook_runs.items():
+            expected += versions
+            runs = (folder / "hook-runs").read_text().split()
+            require(runs == expected, f"the hook in {folder} ran for {runs}, not for {expected}")
+            require((folder / "current/version").read_text() == versions[-1], f"{folder} is not at {versions[-1]}")
+
+    def refuse(self, version: str, sidecar: str, live: str) -> None:
+        """One sidecar fails a version, and the whole machine goes back."""
+        (self.subscribed.with_name(sidecar) / f"refuse-{version}").touch()
+        self.push(version, "--canary", "1", *WAIT, status=1)
+        for folder in self.hook_runs:
+            self._await_hook(folder, live)
+        self.expect_switches(version, live)
+
+    @staticmethod
+    def _await_hook(folder: Path, version: str) -> None:
+        runs = folder / "hook-runs"
+        wait_until(f"the hook for {version} in {folder}", lambda: runs.read_text().split()[-1] == version)
+
+
+def upgrade_and_downgrade(current: Machine, released: Machine, url: str) -> None:
+    """Each agent serves the other release's sidecar, and takes over the other's home and folder without a hook run."""
+    old, new = released.release, current.release
+    node = Node(f"node-of-{released.name}", current)
+    old.join(node.name, url)
+    with ExitStack() as sidecars:
+        with old.agent(node.name):
+            node.push("v1")
+            options = ("--into", "srv", "--attachable", "--on-update", LOGGING_HOOK)
+            old.run(node.name, "subscribe", node.reference, *options, *WAIT)
+            node.expect_switches("v1")
+            sidecars.enter_context(node.attach(old, "old"))
+            sidecars.enter_context(node.attach(new, "new"))
+            node.await_live(old)
+            node.push("v2", *WAIT)
+            node.expect_switches("v2")
+        with new.agent(node.name):
+            node.await_live(new)
+            current.run("rollback", node.name, *WAIT)
+            node.expect_switches("v1")
+            node.refuse("v3", sidecar="old", live="v1")
+            node.push("v4", *WAIT)
+            node.expect_switches("v4")
+            sidecars.enter_context(node.attach(old, "old-arriving"))
+            node.await_live(new)
+        with old.agent(node.name):
+            node.await_live(old)
+            node.push("v5", *WAIT)
+            node.expect_switches("v5")
+            node.refuse("v6", sidecar="new", live="v5")
+
+
+def exchange(current: Machine, released: Machine, tracker: Release, url: str) -> list[str]:
     """Exchanges all that the released agent and the tracker support, and returns what that was."""
     exchanged = []
     for kind, send, is_supported in (
@@ -176,6 +259,9 @@ def exchange(current: Machine, released: Machine, tracker: Release) -> list[str]
             exchanged.append(kind)
     if tracker.has_artifacts and released.release.has_artifacts:
         look_up_beside(current, released)
+    if tracker is current.release and released.release.has_archives:  # on one tracker, to save time
+        upgrade_and_downgrade(current, released, url)
+        exchanged.append("homes, folders, sidecars")
     if not tracker.has_readers:
         refuse_readers(current)
     elif not released.release.has_readers:
@@ -197,7 +283,7 @@ def check(checkouts: list[Path], tracker_index: int) -> None:
             machine.run("join", url, "--name", machine.name)
             running.enter_context(machine.release.agent(machine.name))
         for machine, checkout in zip(released, checkouts[1:], strict=True):
-            exchanged = ", ".join(exchange(current, machine, tracker))
+            exchanged = ", ".join(exchange(current, machine, tracker, url))
             print(f"ok: {exchanged} with {checkout}, on the tracker of {checkouts[tracker_index]}", flush=True)
     shutil.rmtree(work)
 
