@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.base.time.Backoff;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -16,6 +18,8 @@ final class FeedPauses {
     static final long HOPELESS_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
     private static final int QUICK_TRIES = 3;
+    private static final Backoff BACKOFF =
+            new Backoff(Duration.ofMillis(QUICK_MILLIS), Duration.ofMillis(LONGEST_MILLIS));
 
     private final RandomGenerator random;
     private final int addresses;
@@ -37,7 +41,6 @@ final class FeedPauses {
         if (failures % addresses != 0) return 0;
         int rounds = failures / addresses;
         if (rounds <= QUICK_TRIES) return QUICK_MILLIS;
-        long growing = Math.min(QUICK_MILLIS << Math.min(rounds - QUICK_TRIES, 10), LONGEST_MILLIS);
-        return growing / 2 + random.nextLong(growing / 2 + 1);
+        return BACKOFF.delay(rounds - QUICK_TRIES, random).toMillis();
     }
 }

@@ -1,11 +1,13 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.Backoff;
 import dev.fileswarm.agent.fleet.metrics.MetricsServer;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerProbe;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +18,7 @@ import org.jspecify.annotations.NullMarked;
 /** Lets a new agent start before its tracker. An agent that knows its cluster needs no tracker to start. */
 @NullMarked
 public final class TrackerWait {
-    private static final long FIRST_PAUSE_MILLIS = 250;
-    private static final long MAX_PAUSE_MILLIS = 5_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
 
     private TrackerWait() {}
 
@@ -42,7 +43,7 @@ public final class TrackerWait {
             Invocation invocation, TrackerProbe probe, Function<TrackerProbe, List<TrackerAddress>> addresses)
             throws InterruptedException {
         Set<String> reported = new HashSet<>();
-        for (long pauseMillis = FIRST_PAUSE_MILLIS; ; pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS)) {
+        for (int retries = 0; ; retries++) {
             List<TrackerAddress> asked = addresses.apply(probe);
             Optional<String> outage = probe.outage(asked);
             if (outage.isEmpty()) return;
@@ -51,7 +52,7 @@ public final class TrackerWait {
                 note = note.and("; for another tracker, stop this command and run: ")
                         .command("join 'LINK'");
             if (reported.add(outage.get())) invocation.output().warn(note);
-            Thread.sleep(pauseMillis);
+            Thread.sleep(BACKOFF.delay(retries));
         }
     }
 }

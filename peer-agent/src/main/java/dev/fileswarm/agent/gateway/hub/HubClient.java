@@ -88,7 +88,7 @@ public final class HubClient implements AutoCloseable {
      * @param notes is told of each retry
      */
     public HubClient(Map<String, String> environment, Consumer<String> notes) throws AgentException {
-        this(environment, new Retries(Thread::sleep, obstacle -> {
+        this(environment, new Retries(obstacle -> {
             if (!obstacle.equals(Obstacle.NONE)) notes.accept(obstacle.text());
         }));
     }
@@ -113,7 +113,7 @@ public final class HubClient implements AutoCloseable {
 
     /** Returns a client with the same connections, which tells another consumer of its retries and of their end. It needs no closing. */
     public HubClient withNotes(Consumer<Obstacle> notes) {
-        return new HubClient(http, new Retries(Thread::sleep, notes));
+        return new HubClient(http, new Retries(notes));
     }
 
     public Revision resolve(HubSource source) throws AgentException, StoreException, InterruptedException {

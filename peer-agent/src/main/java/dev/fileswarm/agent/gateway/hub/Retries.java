@@ -2,6 +2,8 @@ package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.time.Backoff;
+import dev.fileswarm.agent.base.time.Sleeper;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
 import java.io.IOException;
@@ -11,8 +13,10 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import okhttp3.Response;
@@ -21,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Repeats requests to the hub after the delay that it asks for, or else with exponential backoff. Thread-safe. */
 final class Retries {
     private static final int MAX_RETRIES = 5;
-    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(16));
 
     /** The hub counts requests in windows of five minutes. */
     private static final Duration MAX_DELAY = Duration.ofMinutes(15);
@@ -30,12 +34,8 @@ final class Retries {
     private static final Pattern EXHAUSTED = Pattern.compile(";\\s*r\\s*=\\s*0\\s*;\\s*t\\s*=\\s*([0-9]{1,9})");
 
     private final Sleeper sleeper;
+    private final RandomGenerator random;
     private final Consumer<Obstacle> notes;
-
-    @FunctionalInterface
-    interface Sleeper {
-        void sleep(Duration delay) throws InterruptedException;
-    }
 
     /** One try. Any {@link IOException} other than a {@link StoreException} counts as transient. */
     @FunctionalInterface
@@ -55,8 +55,13 @@ final class Retries {
         }
     }
 
-    Retries(Sleeper sleeper, Consumer<Obstacle> notes) {
+    Retries(Consumer<Obstacle> notes) {
+        this(Thread::sleep, new Random(), notes);
+    }
+
+    Retries(Sleeper sleeper, RandomGenerator random, Consumer<Obstacle> notes) {
         this.sleeper = sleeper;
+        this.random = random;
         this.notes = notes;
     }
 
@@ -96,7 +101,7 @@ final class Retries {
         String message =
                 problem + ": " + Printable.of(Objects.requireNonNullElse(failure.getMessage(), "the connection broke"));
         Duration requested = failure instanceof BusyException busy ? busy.delay : null;
-        Duration delay = requested == null ? FIRST_DELAY.multipliedBy(1L << retries) : requested;
+        Duration delay = requested == null ? BACKOFF.delay(retries, random) : requested;
         Instant until = requested == null ? Instant.EPOCH : Instant.now().plus(requested);
         if (delay.compareTo(MAX_DELAY) > 0) {
             throw new HubUnavailableException(
@@ -109,7 +114,7 @@ final class Retries {
                     Advice.toRepeat(
                             "check the network, HF_ENDPOINT and the proxy variables, then run the command again to resume"));
         }
-        notes.accept(new Obstacle(message + "; retrying in " + delay.toSeconds() + " s", until));
+        notes.accept(new Obstacle(message + "; retrying in " + Math.ceilDiv(delay.toMillis(), 1000) + " s", until));
         sleeper.sleep(delay);
     }
 

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
+import dev.fileswarm.agent.base.time.Backoff;
+import java.time.Duration;
 import java.util.function.IntSupplier;
 
 /**
@@ -21,8 +23,7 @@ final class UploadSlots {
 
     private static final long TURN_NANOS = 3_000_000_000L;
     private static final long TRIAL_NANOS = 500_000_000L;
-    private static final long FIRST_REST_NANOS = 2_000_000_000L;
-    private static final long MAX_REST_NANOS = 30_000_000_000L;
+    private static final Backoff RESTS = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(30));
     private static final double STEP = 1.5;
     /** What half as many links more have to bring, and what is given up for a third fewer. */
     private static final double WORTH = 1.15;
@@ -43,7 +44,7 @@ final class UploadSlots {
     private int sizeBefore; // 0 while nothing is tried
     private double rateBefore;
     private boolean isTryingFewer;
-    private long restNanos = FIRST_REST_NANOS;
+    private int rests;
     private long nextTrialNanos;
 
     /**
@@ -117,7 +118,7 @@ final class UploadSlots {
     private void judge(double rate, boolean wasFull, long nowNanos) {
         boolean isBetter = isTryingFewer ? rate >= LOSS * rateBefore : rate >= WORTH * rateBefore;
         if (isBetter) {
-            restNanos = FIRST_REST_NANOS;
+            rests = 0;
             sizeBefore = 0;
             if (wasFull) tryAnother(rate);
             return;
@@ -125,7 +126,6 @@ final class UploadSlots {
         size = sizeBefore;
         sizeBefore = 0;
         isTryingFewer = !isTryingFewer;
-        nextTrialNanos = nowNanos + restNanos;
-        restNanos = Math.min(MAX_REST_NANOS, 2 * restNanos);
+        nextTrialNanos = nowNanos + RESTS.ceiling(rests++).toNanos();
     }
 }

@@ -8,6 +8,7 @@ import static dev.fileswarm.agent.gateway.hub.StandInHub.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.fileswarm.agent.base.time.NoJitter;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.sharing.http.ProxyVariables;
@@ -63,7 +64,8 @@ class HubClientTest {
     }
 
     private HubClient client() throws AgentException {
-        return new HubClient(environment, new Retries(delay -> delaySeconds.add(delay.toSeconds()), _ -> {}));
+        return new HubClient(
+                environment, new Retries(delay -> delaySeconds.add(delay.toSeconds()), new NoJitter(), _ -> {}));
     }
 
     private HubClient.Revision resolve() throws Exception {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ final class JobRecovery {
 
     private final JobTable table;
     private final BiConsumer<FetchRequest, AgentListener> server;
-    private final DiskRetries backoff = new DiskRetries();
+    private final DiskRetries backoff = new DiskRetries(RandomGenerator.getDefault());
 
     JobRecovery(JobTable table, BiConsumer<FetchRequest, AgentListener> server) {
         this.table = table;

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.swarm.download.engine;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.time.Backoff;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class BlameList {
         int times = former == null ? 1 : former.times + 1;
         boolean isForAll =
                 former != null && nowNanos - former.untilNanos < 0 && (former.isForAll || !former.isFor(content));
-        long lastsNanos = Math.min(LONGEST.toNanos(), FIRST.toNanos() << Math.min(times - 1, 20));
+        long lastsNanos = new Backoff(FIRST, LONGEST).ceiling(times - 1).toNanos();
         blames.put(peer, new Blame(why, content, isForAll, times, nowNanos + lastsNanos));
         if (blames.size() > MAX_PEERS) blames.pollFirstEntry();
     }

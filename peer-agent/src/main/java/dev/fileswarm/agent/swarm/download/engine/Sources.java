@@ -2,7 +2,9 @@ package dev.fileswarm.agent.swarm.download.engine;
 
 import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.time.Backoff;
 import dev.fileswarm.agent.peer.selection.SiteImports;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,7 +36,7 @@ final class Sources {
     /** Above so many, those that are neither listed nor of any standing are forgotten. */
     private static final int MANY_CANDIDATES = 500;
 
-    private static final long MAX_DIAL_PAUSE_NANOS = 30 * SECOND;
+    private static final Backoff REDIALS = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     private static final long CLOSED_DIAL_NANOS = SECOND / 2;
 
@@ -160,7 +162,7 @@ final class Sources {
             if (candidate.standing == Standing.DISMISSED) return;
             stand(candidate, Standing.KNOWN);
             candidate.lastWhy = why;
-            long pause = Math.min(MAX_DIAL_PAUSE_NANOS, SECOND << Math.min(candidate.failures, 10));
+            long pause = REDIALS.ceiling(candidate.failures).toNanos();
             candidate.notBeforeNanos = nowNanos + (long) (pause * (0.75 + random.nextDouble() / 2));
             candidate.failures++;
         });
@@ -175,7 +177,8 @@ final class Sources {
         dialPace.full(linked.size(), nowNanos);
         candidate(name, candidate -> {
             candidate.isFull = true;
-            candidate.notBeforeNanos = nowNanos + (linked.size() >= ENOUGH_LINKS ? MAX_DIAL_PAUSE_NANOS : SECOND);
+            candidate.notBeforeNanos =
+                    nowNanos + (linked.size() >= ENOUGH_LINKS ? REDIALS.max().toNanos() : SECOND);
         });
     }
 

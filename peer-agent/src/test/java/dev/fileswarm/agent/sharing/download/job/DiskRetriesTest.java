@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.download.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.time.NoJitter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -11,7 +12,7 @@ class DiskRetriesTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Path FILM = Path.of("/away/film.mkv");
 
-    private final DiskRetries retries = new DiskRetries();
+    private final DiskRetries retries = new DiskRetries(new NoJitter());
 
     @Test
     void what_fails_again_and_again_is_tried_at_once_then_later_and_later() {
