@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.account.JoinThen;
 import dev.fileswarm.agent.cli.command.help.HelpJson;
@@ -49,6 +50,9 @@ import picocli.CommandLine.Spec;
 public final class Main extends GlobalOptions implements Runnable {
     private static final long EXIT_DELAY_NANOS = 20_000_000;
 
+    /** False where commands run inside another program, such as a test. */
+    private static volatile boolean ownsProcess;
+
     @Option(
             names = {"-V", "--version"},
             description = "Show the version.")
@@ -65,6 +69,7 @@ public final class Main extends GlobalOptions implements Runnable {
 
     public static void main(String[] arguments) {
         if (List.of(arguments).contains("--json")) LogLines.asJson();
+        ownsProcess = true;
         Farewell.prepare();
         int status = run(Surroundings.ofProcess(new Fileswarm()), List.of(arguments));
         Farewell.isOver();
@@ -136,9 +141,16 @@ public final class Main extends GlobalOptions implements Runnable {
         if (onVolume.isPresent()) return onVolume.get();
         int joined = explained.isEmpty() ? AutoJoin.before(parsed, options, surroundings) : ExitStatus.OK.code();
         if (joined != ExitStatus.OK.code()) return joined;
+        if (ownsProcess && AutoJoin.runsAgent(parsed)) exitOnFatalErrors(options.json);
         if (!options.json || explained.isEmpty()) return new CommandLine.RunLast().execute(parsed);
         HelpJson.print(explained.get(), surroundings.out());
         return ExitStatus.OK.code();
+    }
+
+    private static void exitOnFatalErrors(boolean asJson) {
+        String message = FatalErrors.OUT_OF_MEMORY;
+        FatalErrors.install(
+                ExitStatus.FAILED.code(), asJson ? JsonLine.of("warning", Map.of("message", message)) : message);
     }
 
     /** Runs a command; a person who has nothing set up yet is asked for it, and the command runs again. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,7 @@ public final class EventFeed implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private final Thread thread;
     private final RolloutWatches watches = new RolloutWatches(System::nanoTime, this::checkWatched);
+    private boolean hasBegun; // used by the thread only
     private Set<String> watched = Set.of(); // guarded by lock; written by the thread only
 
     private boolean isWoken; // guarded by lock
@@ -38,7 +40,7 @@ public final class EventFeed implements AutoCloseable {
         this.listener = listener;
         this.pauses =
                 new FeedPauses(RandomGenerator.getDefault(), tracker.events().addressCount());
-        this.thread = Thread.ofVirtual().name("tracker-events").unstarted(this::run);
+        this.thread = Supervisor.unstarted("tracker-events", this::run);
     }
 
     public static EventFeed start(TrackerClient tracker, FeedListener listener) {
@@ -124,13 +126,10 @@ public final class EventFeed implements AutoCloseable {
         Threads.awaitEnd(thread);
     }
 
-    private void run() {
-        try {
-            pause(Long.MAX_VALUE);
-            while (!isClosed) pause(once());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void run() throws InterruptedException {
+        if (!hasBegun) pause(Long.MAX_VALUE);
+        hasBegun = true;
+        while (!isClosed) pause(once());
     }
 
     /** @return how long to wait before the next try, in milliseconds */
@@ -153,9 +152,6 @@ public final class EventFeed implements AutoCloseable {
             log.debug("Cannot open the event stream: {}", e.getMessage());
             tell(new FeedEvent.Ended(e.getMessage()));
             return pauses.failedMillis();
-        } catch (RuntimeException e) {
-            log.error("Unexpected error in the event stream; reconnecting", e);
-            return FeedPauses.LONGEST_MILLIS;
         } finally {
             cursor = reader.cursor();
             watches.streamEnded();
@@ -180,11 +176,7 @@ public final class EventFeed implements AutoCloseable {
             watches.changed(rollout.owner(), rollout.name());
             checkWatched();
         }
-        try {
-            listener.on(event);
-        } catch (RuntimeException e) {
-            log.error("Cannot handle an event", e);
-        }
+        Supervisor.runOnce(() -> listener.on(event));
     }
 
     private void pause(long millis) throws InterruptedException {

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.base.time.Backoff;
+import dev.fileswarm.agent.base.time.Supervisor;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class TrackerLoop {
     private static final Logger log = LoggerFactory.getLogger(TrackerLoop.class);
-    private static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
+    private static final Duration INTERRUPT_INTERVAL = Duration.ofMillis(500);
 
     /** One round of the loop. */
     public interface Round {
@@ -27,7 +27,7 @@ public final class TrackerLoop {
 
     public TrackerLoop(String name, Duration period, Semaphore wakeUps, Round round) {
         this.wakeUps = wakeUps;
-        this.thread = Thread.ofVirtual().name(name).unstarted(() -> run(period, round));
+        this.thread = Supervisor.unstarted(name, () -> run(period, round));
     }
 
     /** Starts the loop, unless it has been started. */
@@ -40,18 +40,14 @@ public final class TrackerLoop {
         wakeUps.release();
     }
 
-    private void run(Duration period, Round round) {
-        try {
-            Duration backoff = FIRST_BACKOFF;
-            while (true) {
-                wakeUps.drainPermits();
-                boolean hasSucceeded = attempt(round);
-                Duration pause = hasSucceeded ? period : backoff;
-                backoff = hasSucceeded ? FIRST_BACKOFF : Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
-                var _ = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException e) {
-            log.debug("{} has stopped", Thread.currentThread().getName());
+    private void run(Duration period, Round round) throws InterruptedException {
+        int retries = 0;
+        while (true) {
+            wakeUps.drainPermits();
+            boolean hasSucceeded = attempt(round);
+            Duration pause = hasSucceeded ? period : BACKOFF.delay(retries);
+            retries = hasSucceeded ? 0 : retries + 1;
+            var _ = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -61,17 +57,15 @@ public final class TrackerLoop {
             return true;
         } catch (IOException e) {
             log.info("{} failed: {}", Thread.currentThread().getName(), e.getMessage());
-        } catch (RuntimeException e) {
-            log.error("{} failed", Thread.currentThread().getName(), e);
+            return false;
         }
-        return false;
     }
 
     /** Ends the loop. The interrupt is repeated, since an HTTP call may consume it. */
     public void stop() throws InterruptedException {
         while (thread.isAlive()) {
             thread.interrupt();
-            var _ = thread.join(FIRST_BACKOFF);
+            var _ = thread.join(INTERRUPT_INTERVAL);
         }
     }
 }

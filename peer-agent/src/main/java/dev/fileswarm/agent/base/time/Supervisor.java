@@ -2,16 +2,14 @@ package dev.fileswarm.agent.base.time;
 
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs long-lived loops. A loop has ended when it returns or is interrupted. A loop that throws anything else is logged, and runs
- * again on the same thread after a backoff.
+ * again on the same thread after a backoff, unless the error is {@linkplain FatalErrors fatal}.
  */
 @NullMarked
 public final class Supervisor {
-    private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
+
     private static final Backoff RESTARTS = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
     /** A run of this length resets the backoff. */
@@ -42,6 +40,15 @@ public final class Supervisor {
         run(loop, Clock.system(), Thread::sleep);
     }
 
+    /** Runs one of a thread's independent tasks. Its failure is handled like a loop's, but the task is not repeated. */
+    public static void runOnce(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable e) {
+            FatalErrors.report(e);
+        }
+    }
+
     static void run(Loop loop, Clock clock, Sleeper sleeper) {
         try {
             int restarts = 0;
@@ -53,10 +60,7 @@ public final class Supervisor {
                 } catch (InterruptedException e) {
                     throw e;
                 } catch (Throwable e) { // OkHttp is Kotlin, and throws checked exceptions that it does not declare
-                    log.error(
-                            "Unexpected error in '{}'; restarting it",
-                            Thread.currentThread().getName(),
-                            e);
+                    FatalErrors.report(e);
                 }
                 if (clock.nanos() - startNanos >= STABLE_RUN.toNanos()) restarts = 0;
                 sleeper.sleep(RESTARTS.delay(restarts++));

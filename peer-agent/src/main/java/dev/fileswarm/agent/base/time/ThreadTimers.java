@@ -6,12 +6,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Timers on one daemon thread. */
 final class ThreadTimers implements Timers {
-    private static final Logger log = LoggerFactory.getLogger(ThreadTimers.class);
+
     private static final Timer ENDED = () -> {};
 
     private final ScheduledThreadPoolExecutor executor;
@@ -48,12 +46,6 @@ final class ThreadTimers implements Timers {
     }
 
     private static Runnable logged(Runnable task) {
-        return () -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                log.error("A timer's task failed", e);
-            }
-        };
+        return () -> Supervisor.runOnce(task);
     }
 }

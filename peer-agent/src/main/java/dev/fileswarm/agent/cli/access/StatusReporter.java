@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -34,7 +35,7 @@ public final class StatusReporter implements AutoCloseable {
     private final TrackerClient tracker;
     private final Supplier<Optional<String>> site;
     private final Path store;
-    private final Thread thread = Thread.ofVirtual().name("status reporter").unstarted(this::run);
+    private final Thread thread = Supervisor.unstarted("status reporter", this::run);
 
     private StatusReporter(Agent agent, PeerName self, Invocation invocation) {
         Home home = invocation.home();
@@ -67,15 +68,11 @@ public final class StatusReporter implements AutoCloseable {
         thread.interrupt();
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         boolean isSupported = false;
-        try {
-            while (true) {
-                if (agent.isOnline()) isSupported = report(isSupported);
-                Thread.sleep(INTERVAL);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        while (true) {
+            if (agent.isOnline()) isSupported = report(isSupported);
+            Thread.sleep(INTERVAL);
         }
     }
 

@@ -59,6 +59,9 @@ final class PartFlusher {
             } catch (IOException e) {
                 fail(e);
                 return;
+            } catch (RuntimeException | Error e) {
+                fail(new IOException(e));
+                throw e;
             }
             pauseNanos = Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * (System.nanoTime() - startNanos));
         }

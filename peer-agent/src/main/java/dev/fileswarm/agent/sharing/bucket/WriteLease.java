@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
@@ -52,9 +53,13 @@ final class WriteLease implements AutoCloseable {
     private final BucketPath path;
     private final Holder self;
     private final Clock clock;
+    private final Duration renewalInterval;
     private final String run = UUID.randomUUID().toString();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread renewer = Thread.ofVirtual().name("renew bucket lease").unstarted(this::renewUntilClosed);
+    private final Thread renewer = Supervisor.unstarted("renew bucket lease", this::renewUntilClosed);
+
+    /** Used by the renewer only, which tries the release once. */
+    private boolean isReleasing;
 
     /** Null while the lease is not held. */
     @GuardedBy("this")
@@ -73,17 +78,22 @@ final class WriteLease implements AutoCloseable {
     @GuardedBy("this")
     private Instant renewedAt = Instant.EPOCH;
 
-    private WriteLease(ObjectStore store, BucketPath prefix, Holder self, Clock clock) {
+    private WriteLease(ObjectStore store, BucketPath prefix, Holder self, Clock clock, Duration renewalInterval) {
         this.store = store;
         this.prefix = prefix;
         this.path = prefix.resolve("_lease.json");
         this.self = self;
         this.clock = clock;
+        this.renewalInterval = renewalInterval;
     }
 
     /** The lease is not held before {@link #acquire}. */
     static WriteLease start(ObjectStore store, BucketPath prefix, Holder self, Clock clock) {
-        WriteLease lease = new WriteLease(store, prefix, self, clock);
+        return start(store, prefix, self, clock, RENEWAL_INTERVAL);
+    }
+
+    static WriteLease start(ObjectStore store, BucketPath prefix, Holder self, Clock clock, Duration renewalInterval) {
+        WriteLease lease = new WriteLease(store, prefix, self, clock, renewalInterval);
         lease.renewer.start();
         return lease;
     }
@@ -139,16 +149,13 @@ final class WriteLease implements AutoCloseable {
         renewedAt = start;
     }
 
-    private void renewUntilClosed() {
-        boolean isClosed = false;
-        while (!isClosed) {
+    private void renewUntilClosed() throws InterruptedException {
+        while (!isReleasing) {
             try {
-                isClosed = closed.await(RENEWAL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                renew(isClosed ? null : self);
+                isReleasing = closed.await(renewalInterval.toMillis(), TimeUnit.MILLISECONDS);
+                renew(isReleasing ? null : self);
             } catch (AgentException e) {
                 log.warn("the lease is not updated: {}", e.getMessage());
-            } catch (InterruptedException e) {
-                return;
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.people;
 
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.Notice;
@@ -42,7 +43,7 @@ final class InboxKeeper implements AutoCloseable {
     private final BlockList blocks;
     private final Semaphore wakes = new Semaphore(0);
     private final CountDownLatch looked = new CountDownLatch(1);
-    private final Thread thread = Thread.ofVirtual().name("inbox").unstarted(this::run);
+    private final Thread thread = Supervisor.unstarted("inbox", this::run);
 
     /** The thread's; oldest first. */
     private final SequencedSet<String> takenKeys = new LinkedHashSet<>();
@@ -58,11 +59,16 @@ final class InboxKeeper implements AutoCloseable {
     }
 
     void start() {
+        thread.start();
+    }
+
+    /** A run that failed may have stored ids without remembering them. */
+    private void loadTakenKeys() {
+        takenKeys.clear();
         TreeMap<Long, String> inOrder = new TreeMap<>();
         catalogue.values(PREFIX).forEach((key, number) -> inOrder.put(Long.parseLong(number), key));
         takenKeys.addAll(inOrder.values());
         if (!inOrder.isEmpty()) taken = inOrder.lastKey();
-        thread.start();
     }
 
     /** The tracker does not answer now. */
@@ -90,14 +96,11 @@ final class InboxKeeper implements AutoCloseable {
         Threads.awaitEnd(thread);
     }
 
-    private void run() {
-        try {
-            while (true) {
-                wakes.acquire();
-                takeAll();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void run() throws InterruptedException {
+        loadTakenKeys();
+        while (true) {
+            wakes.acquire();
+            takeAll();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.people;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.service.FileTable;
 import dev.fileswarm.agent.service.Notice;
@@ -58,7 +59,7 @@ final class TableKeeper implements AutoCloseable {
     private final Consumer<Notice> notices;
     private final Clock clock;
     private final BlockingQueue<FeedEvent> events = new ArrayBlockingQueue<>(MAX_EVENTS);
-    private final Thread thread = Thread.ofVirtual().name("table").unstarted(this::run);
+    private final Thread thread = Supervisor.unstarted("table", this::run);
 
     private volatile boolean mustRead;
 
@@ -191,6 +192,9 @@ final class TableKeeper implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             write(); // the interrupt is over with, and does not close the file
+        } catch (RuntimeException | Error e) {
+            mustRead = true; // an event may be lost
+            throw e;
         }
     }
 

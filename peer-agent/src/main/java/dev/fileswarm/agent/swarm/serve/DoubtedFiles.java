@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.serve;
 
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.swarm.library.FileCheck;
@@ -70,14 +71,19 @@ final class DoubtedFiles {
             next = waiting.getFirst();
         }
         while (next != null) {
-            try {
-                read(next);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (RuntimeException e) { // a full disk: the file stays in doubt until it is looked at again
-                log.warn("cannot record the new hash of {}: {}", next.name(), e.toString());
-            }
-            next = done(next);
+            SharedEntry entry = next;
+            Supervisor.runOnce(() -> readOrWarn(entry));
+            next = done(entry);
+        }
+    }
+
+    private void readOrWarn(SharedEntry entry) {
+        try {
+            read(entry);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) { // a full disk: the file stays in doubt until it is looked at again
+            log.warn("cannot record the new hash of {}: {}", entry.name(), e.toString());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.serve;
 
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public final class FolderWatch implements AutoCloseable {
         this.pollInterval = quiet.multipliedBy(POLL_QUIET_PERIODS);
         this.events = FolderEvents.start(folder, touched, this::eventsFailed);
         this.looker =
-                Thread.ofPlatform().daemon().name("folder-watch " + folder).unstarted(this::run);
+                Thread.ofPlatform().daemon().name("folder-watch " + folder).unstarted(() -> Supervisor.run(this::run));
     }
 
     /**
@@ -89,18 +90,12 @@ public final class FolderWatch implements AutoCloseable {
         listener.polling(cause instanceof FileSystemException e ? e.getReason() : cause.getMessage(), pollInterval);
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         while (true) {
-            try {
-                TouchedPaths.Batch batch = touched.take(state.nanosToNext(System.nanoTime()));
-                if (batch == null) return;
-                pollIfEventsFailed();
-                tell(state.look(batch.paths(), System.nanoTime()));
-            } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException e) { // what was not told, the next look at everything finds
-                log.warn("will retry {}: {}", looker.getName(), e.toString());
-            }
+            TouchedPaths.Batch batch = touched.take(state.nanosToNext(System.nanoTime()));
+            if (batch == null) return;
+            pollIfEventsFailed();
+            tell(state.look(batch.paths(), System.nanoTime()));
         }
     }
 

@@ -18,7 +18,7 @@ class SupervisorTest {
 
     @Test
     void aFailedLoopIsLoggedAndRestartedUntilItReturns() throws InterruptedException {
-        try (LoggedWarnings log = new LoggedWarnings(Supervisor.class)) {
+        try (LoggedWarnings log = new LoggedWarnings(FatalErrors.class)) {
             Supervisor.Loop loop = () -> {
                 if (runs.incrementAndGet() == 1) throw new IllegalStateException();
                 if (runs.get() == 2) throw new StackOverflowError();

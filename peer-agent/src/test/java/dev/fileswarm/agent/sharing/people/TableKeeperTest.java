@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class TableKeeperTest {
     @TempDir
     Path folder;
 
+    private final AtomicBoolean failsOnce = new AtomicBoolean();
     private volatile long seconds = 1_000;
     private final Clock clock = new Clock() {
         @Override
@@ -38,6 +40,7 @@ class TableKeeperTest {
 
         @Override
         public Instant now() {
+            if (failsOnce.getAndSet(false)) throw new IllegalStateException("unexpected");
             return Instant.ofEpochSecond(seconds);
         }
     };
@@ -159,5 +162,15 @@ class TableKeeperTest {
         hearOf(new FeedEvent.MessageWaiting());
         keeper.close();
         assertThat(writtenAsOf()).isEqualTo(clock.now().toString());
+    }
+
+    @Test
+    void the_lists_are_read_again_after_an_unexpected_error() {
+        minutesPass();
+        failsOnce.set(true);
+
+        keeper.on(SOMETHING_ELSE);
+
+        awaitReads(2);
     }
 }

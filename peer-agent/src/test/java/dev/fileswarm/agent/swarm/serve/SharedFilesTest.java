@@ -536,4 +536,20 @@ class SharedFilesTest {
 
         assertThat(sharedFiles.list()).extracting(SharedEntry::name).containsExactly("film.mkv");
     }
+
+    @Test
+    void touched_files_are_still_read_after_an_error() throws Exception {
+        AtomicInteger reads = new AtomicInteger();
+        DoubtedFiles doubted = new DoubtedFiles(
+                (_, _) -> {
+                    if (reads.incrementAndGet() == 1) throw new StackOverflowError();
+                },
+                _ -> {},
+                System::nanoTime);
+
+        doubted.touched(sharedFiles.add(file));
+        doubted.touched(sharedFiles.add(TestContent.standard(10).writeTo(folder.resolve("second"))));
+
+        Await.until(() -> reads.get() == 2);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.shell;
 
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.FileRow;
@@ -17,7 +18,7 @@ final class NetworkNames implements LineCompletion.Known, AutoCloseable {
 
     private final Invocation invocation;
     private final Semaphore changes = new Semaphore(1);
-    private final Thread thread = Thread.ofVirtual().name("shell names").unstarted(this::run);
+    private final Thread thread = Supervisor.unstarted("shell names", this::run);
     private volatile List<String> files = List.of();
     private volatile List<String> peers = List.of();
 
@@ -44,16 +45,12 @@ final class NetworkNames implements LineCompletion.Known, AutoCloseable {
         return peers;
     }
 
-    private void run() {
-        try {
-            while (true) {
-                changes.acquire();
-                changes.drainPermits();
-                readAll();
-                Thread.sleep(SHORTEST_PAUSE_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            // the shell ends
+    private void run() throws InterruptedException {
+        while (true) {
+            changes.acquire();
+            changes.drainPermits();
+            readAll();
+            Thread.sleep(SHORTEST_PAUSE_MILLIS);
         }
     }
 

@@ -2,6 +2,8 @@ package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.Backoff;
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -24,14 +26,13 @@ import java.util.function.Consumer;
  * virtual thread, from {@link #start} to {@link #close}.
  */
 final class ShellAgent implements AutoCloseable {
-    private static final long FIRST_PAUSE_MILLIS = 500;
-    private static final long LONGEST_PAUSE_MILLIS = 30_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
     private static final long END_LIMIT_MILLIS = 1_000;
 
     private final Invocation invocation;
     private final ShellNotices notices;
     private final Consumer<Notice> heard;
-    private final Thread thread = Thread.ofVirtual().name("shell notices").unstarted(this::run);
+    private final Thread thread = Supervisor.unstarted("shell notices", this::run);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private Advice lastWarning; // the thread's
@@ -110,30 +111,26 @@ final class ShellAgent implements AutoCloseable {
         }
     }
 
-    private void run() {
-        long pauseMillis = FIRST_PAUSE_MILLIS;
-        try {
-            while (awaitWanted()) {
-                boolean wasThere = false;
-                try {
-                    Optional<AgentService> agent = agent();
-                    if (agent.isPresent()) {
-                        wasThere = true;
-                        agent.get().people().follow(this::show);
-                    }
-                } catch (ConnectException e) {
-                    wasThere = false; // it is just ending
-                } catch (CommandFailure e) {
-                    warn(e.inOneLine());
-                } catch (IOException | AgentException e) {
-                    if (!wasThere) warn(Advice.of(e.getMessage()));
+    private void run() throws InterruptedException {
+        int retries = 0;
+        while (awaitWanted()) {
+            boolean wasThere = false;
+            try {
+                Optional<AgentService> agent = agent();
+                if (agent.isPresent()) {
+                    wasThere = true;
+                    agent.get().people().follow(this::show);
                 }
-                if (wasThere) lastWarning = null;
-                pauseMillis = wasThere ? FIRST_PAUSE_MILLIS : Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
-                awaitChange(pauseMillis);
+            } catch (ConnectException e) {
+                wasThere = false; // it is just ending
+            } catch (CommandFailure e) {
+                warn(e.inOneLine());
+            } catch (IOException | AgentException e) {
+                if (!wasThere) warn(Advice.of(e.getMessage()));
             }
-        } catch (InterruptedException e) {
-            // the shell ends
+            if (wasThere) lastWarning = null;
+            retries = wasThere ? 0 : retries + 1;
+            awaitChange(BACKOFF.delay(retries).toMillis());
         }
     }
 

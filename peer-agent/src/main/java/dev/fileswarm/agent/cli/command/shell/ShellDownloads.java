@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.download.DownloadTable;
@@ -33,7 +34,7 @@ final class ShellDownloads implements AutoCloseable {
     private final Invocation invocation;
     private final ShellConsole console;
     private final Semaphore looks = new Semaphore(0);
-    private final Thread thread = Thread.ofVirtual().name("shell downloads").unstarted(this::run);
+    private final Thread thread = Supervisor.unstarted("shell downloads", this::run);
 
     /** Those that ran at the last look, by path, and whether each is reported in full. Used by the thread. */
     private final Map<Path, Boolean> running = new HashMap<>();
@@ -63,21 +64,17 @@ final class ShellDownloads implements AutoCloseable {
         looks.release();
     }
 
-    private void run() {
-        try {
-            while (true) {
-                if (running.isEmpty()) looks.acquire();
-                else looks.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-                looks.drainPermits();
-                try {
-                    lookNow();
-                } catch (IOException | AgentException e) {
-                    running.clear(); // the agent has ended; the next look finds another
-                    console.showProgress(List.of());
-                }
+    private void run() throws InterruptedException {
+        while (true) {
+            if (running.isEmpty()) looks.acquire();
+            else looks.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            looks.drainPermits();
+            try {
+                lookNow();
+            } catch (IOException | AgentException e) {
+                running.clear(); // the agent has ended; the next look finds another
+                console.showProgress(List.of());
             }
-        } catch (InterruptedException e) {
-            // the shell ends
         }
     }
 

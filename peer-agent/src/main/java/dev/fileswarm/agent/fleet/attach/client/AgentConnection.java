@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.attach.client;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.time.ChangeSignal;
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
@@ -23,7 +24,7 @@ final class AgentConnection implements AutoCloseable {
     private final Supplier<Message.Hello> hello;
     private final Attacher.Listener listener;
     private final ChangeSignal requests = new ChangeSignal();
-    private final Thread thread = Thread.ofVirtual().name("agent connection").unstarted(this::run);
+    private final Thread thread = Supervisor.unstarted("agent connection", this::run);
 
     @GuardedBy("this")
     private @Nullable MessageChannel channel;
@@ -49,14 +50,10 @@ final class AgentConnection implements AutoCloseable {
         thread.start();
     }
 
-    private void run() {
-        try {
-            while (!isClosed) {
-                converse();
-                Thread.sleep(RETRY_INTERVAL);
-            }
-        } catch (InterruptedException e) {
-            // closed
+    private void run() throws InterruptedException {
+        while (!isClosed) {
+            converse();
+            Thread.sleep(RETRY_INTERVAL);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.attach.server;
 
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
@@ -97,13 +98,7 @@ public final class ChannelServer implements AutoCloseable {
                 listener) {
             while (!isClosed) {
                 selector.select(TICK.toMillis());
-                for (SelectionKey key : selector.selectedKeys()) {
-                    if (key.attachment() instanceof MessageChannel channel) read(channel);
-                }
-                selector.selectedKeys().clear();
-                accept();
-                roster.tick();
-                afterTurn.run();
+                Supervisor.runOnce(this::turn);
                 Thread.sleep(PAUSE);
             }
         } catch (IOException | InterruptedException e) {
@@ -113,6 +108,16 @@ public final class ChannelServer implements AutoCloseable {
             for (MessageChannel channel : List.copyOf(attached.keySet()))
                 drop(channel, "the agent closed its socket", /* mayReturn= */ true);
         }
+    }
+
+    private void turn() {
+        for (SelectionKey key : selector.selectedKeys()) {
+            if (key.attachment() instanceof MessageChannel channel) read(channel);
+        }
+        selector.selectedKeys().clear();
+        accept();
+        roster.tick();
+        afterTurn.run();
     }
 
     private void accept() {

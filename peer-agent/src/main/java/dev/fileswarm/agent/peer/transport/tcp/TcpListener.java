@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.peer.transport.tcp;
 
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.transport.LinkHandler;
 import dev.fileswarm.agent.peer.transport.Listener;
@@ -44,7 +45,7 @@ final class TcpListener implements Listener {
     }
 
     void start() {
-        Thread.ofVirtual().name("fileswarm-accept-" + port).start(this::acceptAll);
+        Supervisor.start("fileswarm-accept-" + port, this::acceptAll);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
@@ -65,7 +66,8 @@ final class Errands {
                 .unstarted(() -> {
                     try {
                         errand.run();
-                    } catch (RuntimeException e) {
+                    } catch (RuntimeException | Error e) {
+                        FatalErrors.exitIfFatal(e);
                         log.error("The download of {} failed", content, e);
                         mailbox.post(new DownloadEvent.Ended(INTERNAL));
                     } finally {

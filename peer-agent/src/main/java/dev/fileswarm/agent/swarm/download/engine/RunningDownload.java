@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.store.Accepted;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -230,6 +231,7 @@ public final class RunningDownload {
         } catch (InterruptedException e) {
             end = new DownloadEnd.Cancelled();
         } catch (RuntimeException | Error e) {
+            FatalErrors.exitIfFatal(e);
             log.error("The download of {} failed", plan.content(), e);
             end = Errands.INTERNAL;
         }
@@ -488,6 +490,7 @@ public final class RunningDownload {
                 RunningDownload.this.post(new DownloadEvent.Ended(StoreFailures.toEnd(e)));
                 return null;
             } catch (RuntimeException | Error e) {
+                FatalErrors.exitIfFatal(e);
                 log.error("Blocks {} of {} could not be taken in", run, plan.content(), e);
                 RunningDownload.this.post(new DownloadEvent.Ended(Errands.INTERNAL));
                 return null;

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.fleet.attach.channel.MessageChannel;
+import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +93,22 @@ class ChannelServerTest {
         serve(point).close();
         try (ChannelServer _ = serve(point)) {
             assertThatThrownBy(() -> serve(point)).hasMessageContaining("another agent");
+            assertServes(point);
+        }
+    }
+
+    @Test
+    void consumers_are_served_after_an_unexpected_error() throws Exception {
+        AttachPoint point = new AttachPoint(folder);
+        serve(point).close();
+        AtomicBoolean failsOnce = new AtomicBoolean(true);
+        Runnable afterTurn = () -> {
+            if (failsOnce.getAndSet(false)) throw new IllegalStateException("unexpected");
+        };
+
+        try (ChannelServer _ = ChannelServer.start(point, roster, afterTurn)) {
+            Await.until(() -> !failsOnce.get());
+
             assertServes(point);
         }
     }

@@ -1,0 +1,20 @@
+package dev.fileswarm.agent.base.time;
+
+import dev.fileswarm.agent.peer.transfer.Await;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class ThreadTimersTest {
+    @Test
+    void aPeriodicTaskRunsAgainAfterAnError() {
+        AtomicInteger runs = new AtomicInteger();
+        try (Timers timers = Timers.start("failing timers")) {
+            timers.every(Duration.ofMillis(1), () -> {
+                if (runs.incrementAndGet() == 1) throw new StackOverflowError();
+            });
+
+            Await.until(() -> runs.get() > 1);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.fileswarm.agent.swarm.serve;
+
+import dev.fileswarm.agent.peer.transfer.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FolderWatchTest {
+    @Test
+    void theWatchContinuesAfterAnError(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("notes"), "text");
+        AtomicInteger calls = new AtomicInteger();
+        FolderWatch.Listener listener = new FolderWatch.Listener() {
+            @Override
+            public void settled(Path file) {
+                if (calls.incrementAndGet() == 1) throw new StackOverflowError();
+            }
+
+            @Override
+            public void deleted(Path file) {}
+        };
+
+        try (FolderWatch _ =
+                FolderWatch.start(folder, Map::of, Duration.ofMillis(10), Duration.ofMillis(100), listener)) {
+            Await.until(() -> calls.get() > 1);
+        }
+    }
+}
